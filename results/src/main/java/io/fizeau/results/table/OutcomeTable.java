@@ -34,7 +34,6 @@ final class OutcomeTable {
     private static final String INDENT = "  ";
     private static final String SEPARATOR = "; ";
     private static final int MAX_SHORT_NAME = 20;
-    private static final String LINE_BREAKS = SEPARATOR + "(?![^(]*\\))| (?=vs [^;]{" + (MAX_SHORT_NAME + 1) + "})";
 
     private final RunEvaluation evaluation;
     private final List<Scenario> scenarios;
@@ -134,8 +133,9 @@ final class OutcomeTable {
                 final List<String> cells = new ArrayList<>(List.of(INDENT + name(member)));
                 columns.values().forEach(cell -> cells.add(cell.apply(member)));
                 final int last = cells.size() - 1;
-                for (final String part :
-                        isNarrow ? List.of(cells.get(last).split(LINE_BREAKS, -1)) : List.of(cells.get(last))) {
+                for (final String part : isNarrow && !outcome(member).isEmpty()
+                        ? outcomeParts(member, true)
+                        : List.of(cells.get(last))) {
                     cells.set(last, part);
                     grid.add(List.copyOf(cells), highlight(member));
                     Collections.fill(cells, "");
@@ -317,20 +317,31 @@ final class OutcomeTable {
     }
 
     String outcome(final ScenarioMember member) {
+        return String.join(SEPARATOR, outcomeParts(member, false));
+    }
+
+    /** Returns one phrase for each metric; if {@code isNarrow}, also one for a baseline's long name. */
+    private List<String> outcomeParts(final ScenarioMember member, final boolean isNarrow) {
         final Optional<MetricComparison> lead = leadComparison(member);
         if (!evaluation.validity(member).isValid() || lead.isEmpty()) {
-            return SuiteTable.verdict(evaluation, member);
+            return List.of(SuiteTable.verdict(evaluation, member));
         }
         final Scenario scenario = evaluation.scenario(member.key());
-        return (leadMetrics().size() > 1 ? lead.get().metric().label() + ' ' : "")
-                + lead.get().outcomeText()
-                + (scenario.baselines().size() > 1
-                        ? " vs " + name(scenario.member(lead.get().baseline()))
-                        : "")
-                + evaluation.comparisons(member).stream()
-                        .filter(other -> other.verdict().isDifference() && !isRedundant(other, lead.get()))
-                        .map(other -> SEPARATOR + other.metric().label() + ' ' + other.changeInWords())
-                        .collect(Collectors.joining());
+        final String text = (leadMetrics().size() > 1 ? lead.get().metric().label() + ' ' : "")
+                + lead.get().outcomeText();
+        final List<String> parts = new ArrayList<>(List.of(text));
+        if (scenario.baselines().size() > 1) {
+            final String baseline = name(scenario.member(lead.get().baseline()));
+            if (isNarrow && baseline.length() > MAX_SHORT_NAME) {
+                parts.add("vs " + baseline);
+            } else {
+                parts.set(0, text + " vs " + baseline);
+            }
+        }
+        evaluation.comparisons(member).stream()
+                .filter(other -> other.verdict().isDifference() && !isRedundant(other, lead.get()))
+                .forEach(other -> parts.add(other.metric().label() + ' ' + other.changeInWords()));
+        return parts;
     }
 
     private Highlight highlight(final ScenarioMember member) {

@@ -1,0 +1,48 @@
+package io.fizeau.results.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RequestRulesTest {
+    /** A response arrives every 100 us. With a saturating load, ten requests are in flight, so each takes 1 ms. */
+    @ParameterizedTest
+    @CsvSource({
+        "SATURATING, 0.95, 95, 150, 0, CLIENT",
+        "SATURATING, 0.8, NaN, 150, 0, CLIENT",
+        "SATURATING, 0.8, 98, 150, 0, SERVER",
+        "SATURATING, 0.2, 10, 150, 0, SERVER",
+        "SATURATING, 0.2, 10, 950, 0, CONNECTIONS",
+        "SATURATING, 0.2, NaN, 950, 900, CONNECTIONS",
+        "SATURATING, 0.2, NaN, 400, 300, UNKNOWN",
+        "CLOSED_LOOP, 0.2, NaN, NaN, 0, SERVER",
+        "CLOSED_LOOP, 0.6, 30, NaN, 0, CLIENT",
+        "CLOSED_LOOP, 0.1, NaN, NaN, 80, LINK_DELAY",
+        "CLOSED_LOOP, 0.1, NaN, NaN, 20, UNKNOWN"
+    })
+    void shouldNameTheLimit(
+            Load load, double clientBusy, double serverCpuUs, double unloadedUs, double rttUs, Bottleneck expected) {
+        Evidence evidence = new Evidence(
+                load,
+                false,
+                Map.of(
+                        Counter.MESSAGE_INTERVAL,
+                        100e3,
+                        Counter.MEDIAN_LATENCY,
+                        load == Load.CLOSED_LOOP ? 100e3 : Double.NaN,
+                        Counter.MAX_IN_FLIGHT,
+                        10.0,
+                        Counter.CLIENT_BUSY,
+                        clientBusy,
+                        Counter.PROCESS_CPU,
+                        1e3 * serverCpuUs,
+                        Counter.UNLOADED_LATENCY,
+                        1e3 * unloadedUs,
+                        Counter.RTT,
+                        1e3 * rttUs));
+
+        assertThat(Diagnosis.of(evidence).bottleneck()).isEqualTo(expected);
+    }
+}
