@@ -50,6 +50,11 @@ public record ForkOutcome(
         return new ForkOutcome(result, reason, merged, findings, serverMetadata, startedAt, endedAt);
     }
 
+    /** Returns a copy with other findings. */
+    public ForkOutcome withFindings(final List<ForkFinding> newFindings) {
+        return new ForkOutcome(result, reason, notes, newFindings, serverMetadata, startedAt, endedAt);
+    }
+
     /** Returns a copy with another result, or else with the reason why there is none. */
     public ForkOutcome withResult(final @Nullable RunResult newResult, final String failure) {
         return new ForkOutcome(newResult, failure, notes, findings, serverMetadata, startedAt, endedAt);

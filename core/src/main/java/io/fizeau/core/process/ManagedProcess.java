@@ -63,7 +63,7 @@ public record ManagedProcess(
         if (config.isEmpty() && !command.contains(PORT)) {
             throw TransportException.badRequest(
                     command.isEmpty()
-                            ? "there is no server to measure: set the option command, or name a running one with --server"
+                            ? "there is no server to measure: add '?command=my-server --port {port}' to the transport, or use 'fizeau run --server HOST:PORT'"
                             : "the command '" + command + "' must contain " + PORT
                                     + ", because the servers of a comparison run at the same time");
         }

@@ -1,7 +1,11 @@
 package io.fizeau.core.process;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +23,7 @@ final class ProcessOutput {
             Pattern.compile("(?i)\\bversion\\b[=: ]+(?:[\\w-]+/)?v?(\\d[\\w.+-]*\\w|\\d)");
 
     private final Consumer<String> consumer;
+    private final List<String> secrets = new ArrayList<>();
     private final Deque<String> lastLines = new ArrayDeque<>();
     private long lineCount; // guarded by this, as is version
     private String version = "";
@@ -27,7 +32,18 @@ final class ProcessOutput {
         this.consumer = consumer;
     }
 
-    synchronized void add(final String wholeLine) {
+    synchronized void redact(final Collection<String> texts) {
+        texts.stream()
+                .filter(text -> !text.isEmpty())
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .forEach(secrets::add);
+    }
+
+    synchronized void add(final String rawLine) {
+        String wholeLine = rawLine;
+        for (final String secret : secrets) {
+            wholeLine = wholeLine.replace(secret, "<value>");
+        }
         final String line = wholeLine.substring(0, Math.min(wholeLine.length(), MAX_LINE_CHARS));
         if (lastLines.size() == MAX_LINES) {
             lastLines.removeFirst();

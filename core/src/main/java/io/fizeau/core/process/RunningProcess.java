@@ -12,6 +12,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
@@ -39,7 +40,7 @@ public final class RunningProcess implements AutoCloseable {
             script="trap exit TERM; $1"
             if command -v setsid >/dev/null; then setsid sh -c "$script" 3<&- & else set -m; sh -c "$script" 3<&- & fi
             group=$!
-            exec >/dev/null 2>&1
+            exec 4>&1 >/dev/null 2>&1
             trap '' INT HUP TERM
             stop() {
                 kill -TERM -$group && kill -CONT -$group
@@ -47,7 +48,7 @@ public final class RunningProcess implements AutoCloseable {
                 while kill -0 -$group && [ $((attempt += 1)) -le 100 ]; do sleep 0.02; done
                 kill -KILL -$group
             }
-            { read -r line <&3; stop; } &
+            { read -r line <&3; stop; } 4>&- &
             watcher=$!
             wait $group
             status=$?
@@ -55,8 +56,12 @@ public final class RunningProcess implements AutoCloseable {
             wait $watcher
             stop
             rm -rf -- "$2"
+            printf '\\n%s\\n' "$0" >&4
             exit $status
             """;
+
+    /** The supervisor prints its name last, because a daemon that inherited the pipe would prevent the end of the output. */
+    private static final String SUPERVISOR_NAME = "fizeau-supervisor";
 
     private static final int COMMAND_NOT_FOUND = 127;
     private static final long READY_POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -131,6 +136,11 @@ public final class RunningProcess implements AutoCloseable {
         return output.version();
     }
 
+    /** Removes these texts from all further output, in case the process logs its requests. */
+    public void redact(final Collection<String> secrets) {
+        output.redact(secrets);
+    }
+
     /** Returns the command and the end of its output, as clauses of an error message. */
     public String describe() {
         return "the server is '" + declaration.command() + "'"
@@ -187,8 +197,12 @@ public final class RunningProcess implements AutoCloseable {
         supervisor.complete(process);
         final Pattern readyPattern = Pattern.compile(declaration.readyPattern());
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                output.add(line);
+            for (String line = lines.readLine();
+                    line != null && !line.equals(SUPERVISOR_NAME);
+                    line = lines.readLine()) {
+                if (!line.isEmpty()) {
+                    output.add(line);
+                }
                 hasPrintedReadyLine =
                         hasPrintedReadyLine || readyPattern.matcher(line).find();
             }
@@ -225,7 +239,7 @@ public final class RunningProcess implements AutoCloseable {
                 Files.writeString(copy, expand.apply(configText), StandardCharsets.ISO_8859_1);
             }
             final String command = expand.apply(declaration.command()).replace(ManagedProcess.CONFIG, copy.toString());
-            return DetachedShell.of(SUPERVISOR, "fizeau-supervisor", command, tmp.toString())
+            return DetachedShell.of(SUPERVISOR, SUPERVISOR_NAME, command, tmp.toString())
                     .directory(Path.of(declaration.directory()).toAbsolutePath().toFile())
                     .redirectErrorStream(true)
                     .start();

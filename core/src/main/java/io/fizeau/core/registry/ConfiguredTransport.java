@@ -8,6 +8,7 @@ import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.RequestOptions;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Availability;
@@ -22,6 +23,7 @@ import io.fizeau.core.transport.ThreadRoleKind;
 import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.core.transport.Transport;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -209,9 +211,14 @@ public final class ConfiguredTransport {
             if (!(bindAddress instanceof HostPort hostPort)) {
                 throw TransportException.badRequest(spec.text() + " needs host:port, not " + bindAddress.text());
             }
+            final Collection<String> secrets =
+                    hasFixedRequest() ? RequestOptions.secrets(settings).values() : List.of();
             final ThreadRole role = new ThreadRole(
                     "managed process", isClientOnly() ? ThreadRoleKind.WORKER : ThreadRoleKind.DRIVER, false);
-            return RunningProcess.start(process, hostPort, context.threads(role), output, context.errors()::onError);
+            final RunningProcess running =
+                    RunningProcess.start(process, hostPort, context.threads(role), output, context.errors()::onError);
+            running.redact(secrets);
+            return running;
         });
     }
 

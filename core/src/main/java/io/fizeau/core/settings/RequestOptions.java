@@ -1,8 +1,15 @@
 package io.fizeau.core.settings;
 
+import io.fizeau.core.error.TransportException;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The options and counters of a transport with {@link io.fizeau.core.transport.Guarantee#FIXED_REQUEST}. Stateless.
@@ -13,6 +20,9 @@ import java.util.TreeMap;
 public final class RequestOptions {
     /** The counter of the requests that have ended. */
     public static final String REQUESTS = "requests";
+
+    /** The counter of the requests that were sent again, because the server closed a connection unannounced. Absent if there are none. */
+    public static final String UNANSWERED = "unanswered";
 
     /** The prefix of the counters of failed requests. The kind of failure follows, as a phrase for the user. */
     public static final String FAILED = "failed:";
@@ -25,13 +35,13 @@ public final class RequestOptions {
                     256,
                     1,
                     10_000,
-                    "the most connections, which are opened on demand; unless it is set, throughput uses "
+                    "the maximum number of connections, which are opened on demand; unless it is set, throughput uses "
                             + DEFAULT_CLOSED_LOOP_CONNECTIONS)
             .relieving(Relief.WINDOW);
 
     /** The requests in flight on one connection. */
     public static final Option<Integer> STREAMS =
-            Option.integer("streams", 1, 1, 1_000, "the most concurrent streams of an HTTP/2 connection");
+            Option.integer("streams", 1, 1, 1_000, "the maximum number of concurrent streams of an HTTP/2 connection");
 
     /** The time from the send to the end of the response. */
     public static final Option<Duration> TIMEOUT = Option.duration(
@@ -66,5 +76,22 @@ public final class RequestOptions {
             }
         });
         return failures;
+    }
+
+    /**
+     * Reads the {@link #SECRETS_FILE}; empty if it is not set.
+     *
+     * @throws TransportException if it cannot be read.
+     */
+    public static Map<String, String> secrets(final Settings settings) {
+        final Properties values = new Properties();
+        if (!settings.get(SECRETS_FILE).isEmpty()) {
+            try (Reader reader = Files.newBufferedReader(Path.of(settings.get(SECRETS_FILE)))) {
+                values.load(reader);
+            } catch (final IOException e) {
+                throw TransportException.badRequest("cannot read the values of the headers: " + e, e);
+            }
+        }
+        return values.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, values::getProperty));
     }
 }

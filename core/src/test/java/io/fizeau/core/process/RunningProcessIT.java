@@ -3,9 +3,11 @@ package io.fizeau.core.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostPlatform;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -142,5 +144,15 @@ class RunningProcessIT {
             assertThat(process.version()).isEqualTo("1.22.1");
         }
         assertThat(Path.of(seen.get(1))).doesNotExist();
+    }
+
+    @Test
+    void shouldNoticeTheExitOfACommandWhoseDaemonKeepsTheOutputOpen() {
+        assumeTrue(HostPlatform.isLinux(), "needs Linux: setsid");
+        // The daemon ends when nobody reads its output.
+        assertThatThrownBy(
+                        () -> start(
+                                ": {port}; setsid sh -c 'touch {tmp}/up; while echo; do sleep 0.1; done' & until [ -e {tmp}/up ]; do sleep 0.1; done"))
+                .hasMessageContaining("must stay in the foreground");
     }
 }

@@ -4,6 +4,7 @@ import io.fizeau.results.compare.RegressionGate;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.table.SweepTable;
@@ -68,7 +69,12 @@ public final class ExitStatus {
     /** A sweep ends at failing rates by design, so its failed forks count only if they saw a violation. */
     private static Optional<String> failure(final Manifest manifest) {
         if (manifest.forks().stream().anyMatch(ForkEntry::hasViolation)) {
-            return Optional.of("a transport or protocol violated its guarantees");
+            return Optional.of(
+                    manifest.forks().stream()
+                                    .flatMap(fork -> fork.findings().stream())
+                                    .anyMatch(ForkFinding::reportsFailedRequests)
+                            ? "requests failed"
+                            : "a transport or protocol violated its guarantees");
         }
         if (manifest.sweep().isPresent()) {
             return manifest.sweep().get().brackets().stream().anyMatch(bracket -> bracket.sustainedPerSecond() == 0)

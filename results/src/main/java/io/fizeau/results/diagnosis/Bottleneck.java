@@ -15,9 +15,11 @@ public enum Bottleneck {
     /** The work of the receiving thread. */
     RECEIVER("receiver", "find the hot spots with 'fizeau run --flamegraph'"),
     /** An HTTP server's work, or its waiting. */
-    SERVER("server", "profile the server, or give a managed one more CPUs with -p serverCpu=auto:N"),
+    SERVER("server", "profile the server"),
     /** Fizeau's HTTP client, so the server can do more. */
-    CLIENT("client", "the server is faster than this result: give it fewer CPUs, or choose a heavier request"),
+    CLIENT("client", "the server is faster than this result: choose a heavier request"),
+    /** That client and the server take similar parts of a latency. */
+    BOTH_SIDES("both sides", "measure the server's capacity with --suites throughput"),
     /** The number of requests in flight to an HTTP server. */
     CONNECTIONS("connections", "raise --connections"),
     /** The time to wake threads that have blocked. */

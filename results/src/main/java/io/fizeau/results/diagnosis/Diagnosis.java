@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.RemedyTrial;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -18,7 +19,14 @@ import java.util.function.Function;
 public record Diagnosis(Bottleneck bottleneck, String evidence) {
     /** Returns the diagnosis of a stored row, which depends only on its counters; empty if its suite has none. */
     public static Optional<Diagnosis> of(final Row row) {
-        return row.suite().filter(SuiteDescriptor::diagnosed).map(suite -> of(Evidence.of(row, suite)));
+        return row.suite()
+                .filter(SuiteDescriptor::diagnosed)
+                .map(suite -> row.forks().stream()
+                        .flatMap(fork -> fork.entry().findings().stream())
+                        .filter(ForkFinding::reportsFailedRequests)
+                        .findFirst()
+                        .map(failure -> new Diagnosis(Bottleneck.SERVER, failure.text()))
+                        .orElseGet(() -> of(Evidence.of(row, suite))));
     }
 
     /** Returns the diagnosis of a row, or {@link Bottleneck#UNKNOWN} if the trials of the run have withdrawn it. */

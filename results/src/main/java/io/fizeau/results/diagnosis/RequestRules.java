@@ -45,6 +45,12 @@ final class RequestRules {
     /** A server that wakes up for each request uses much of a CPU long before it is saturated. */
     private static final double FULL_CPU = 0.9;
 
+    /** A server that takes one request at a time has a half with two in flight. The unloaded latency is too uncertain for more. */
+    private static final double MAX_UNQUEUED_SHARE = 0.55;
+
+    /** One side is the limit of a latency if it takes this many times as long as the other. */
+    private static final double ASYMMETRY = 2;
+
     private RequestRules() {}
 
     private static Optional<Diagnosis> busyClient(final Evidence row) {
@@ -70,7 +76,7 @@ final class RequestRules {
 
     private static Optional<Diagnosis> queueAtServer(final Evidence row) {
         return Diagnosis.when(
-                hasNoHiddenQueue(row),
+                hasNoHiddenQueue(row) && row.sum(UNLOADED_LATENCY) <= MAX_UNQUEUED_SHARE * loadedLatencyNs(row),
                 Bottleneck.SERVER,
                 row.get(UNLOADED_LATENCY) > 0 ? latencyText(row) : "the backlog grows; " + busyText(row));
     }
@@ -82,11 +88,12 @@ final class RequestRules {
         final double waitNs = row.get(MEDIAN_LATENCY) - clientNs - row.sum(RTT, TRANSMISSION_TIME);
         // A long response needs an unknown number of round trips.
         final boolean isKnown = row.sum(RTT) == 0 || row.get(PROCESS_CPU) >= CommonRules.DOMINANT * waitNs;
+        final Bottleneck side = clientNs > waitNs ? Bottleneck.CLIENT : Bottleneck.SERVER;
         return Diagnosis.when(
-                isKnown && Math.max(clientNs, waitNs) >= row.get(MEDIAN_LATENCY) / 2,
-                clientNs > waitNs ? Bottleneck.CLIENT : Bottleneck.SERVER,
-                "the client works for " + NumberFormats.duration(clientNs) + " of a p50 of "
-                        + row.text(MEDIAN_LATENCY));
+                isKnown && clientNs + waitNs >= CommonRules.DOMINANT * row.get(MEDIAN_LATENCY),
+                Math.max(clientNs, waitNs) >= ASYMMETRY * Math.min(clientNs, waitNs) ? side : Bottleneck.BOTH_SIDES,
+                "the client is busy for " + NumberFormats.duration(clientNs) + " per request, and waits "
+                        + NumberFormats.duration(Math.max(0, waitNs)) + " for the server");
     }
 
     /** Returns whether the path is loopback, or an emulated link that neither drops nor queues. */

@@ -15,6 +15,9 @@ public record ForkFinding(String kind, ForkImpact impact, String label, String t
     /** The kind of the finding that a fork failed because its backlog took too long to drain. */
     public static final String SATURATED = "SATURATED";
 
+    /** The kind for a fork in which a server that is not Fizeau's failed requests. */
+    public static final String FAILED_REQUESTS = "FAILED_REQUESTS";
+
     /** Returns the finding that a transport corrupted a message, or violated its guarantees of delivery. */
     public static ForkFinding deliveryFault(final String text) {
         return new ForkFinding(DELIVERY_FAULT, ForkImpact.VIOLATION, "delivery fault", text);
@@ -23,5 +26,10 @@ public record ForkFinding(String kind, ForkImpact impact, String label, String t
     /** Returns whether the impact is {@link ForkImpact#VIOLATION}. */
     public boolean violates() {
         return impact == ForkImpact.VIOLATION;
+    }
+
+    /** Returns whether this is of the kind {@link #FAILED_REQUESTS}. */
+    public boolean reportsFailedRequests() {
+        return kind.equals(FAILED_REQUESTS);
     }
 }

@@ -18,14 +18,19 @@ import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.TransportParameter;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
@@ -48,30 +53,43 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     public static RowDetails of(final Run run, final String text) {
         final List<Row> exactMatches = run.rows().stream()
                 .filter(row -> row.key().transport().equals(text)
+                        || run.transportName(row.key().transport()).equals(text)
                         || row.key().variant().equals(text))
                 .toList();
         final List<Row> matches = exactMatches.isEmpty()
-                ? run.rows().stream().filter(row -> name(row).contains(text)).toList()
+                ? run.rows().stream()
+                        .filter(row -> name(run, row).contains(text))
+                        .toList()
                 : exactMatches;
         if (matches.isEmpty()) {
             throw new ResultsException("no row of this run matches '" + text + "'. Its transports: "
                     + String.join(
                             ", ",
                             run.rows().stream()
-                                    .map(row -> row.key().transport())
+                                    .map(row -> run.transportName(row.key().transport()))
                                     .distinct()
                                     .toList()));
         }
         return new RowDetails(run, matches);
     }
 
-    private static String name(final Row row) {
-        return row.key().simpleName() + ' ' + row.key().paramText();
+    private static String name(final Run run, final Row row) {
+        final Map<String, String> params = new HashMap<>(row.key().params());
+        params.computeIfPresent(SuiteDescriptor.TRANSPORT, (name, spec) -> run.transportName(spec));
+        if (params.containsKey(WorkloadLabel.REQUEST)) {
+            params.remove(WorkloadLabel.MESSAGE_BYTES);
+        }
+        return row.key().simpleName() + ' ' + new RowKey("", params).paramText();
     }
 
     /** Returns the transport, and what else distinguishes a row from the others that are shown. */
     private String shortName(final Row row) {
-        final StringJoiner name = new StringJoiner(" ").add(row.key().transport());
+        final StringJoiner name = new StringJoiner(" ")
+                .add(
+                        TransportParameter.serverOptions(row.key().transport()).isEmpty()
+                                        || row.key().variant().isEmpty()
+                                ? run.transportName(row.key().transport())
+                                : row.key().variant());
         if (rows.stream()
                 .anyMatch(other -> !other.key().benchmark().equals(row.key().benchmark()))) {
             name.add(row.key().simpleName());
@@ -105,7 +123,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                             Stream.of(new LabeledText("valid", validity.isValid() ? "yes" : "no")))
                     .flatMap(lines -> lines)
                     .toList();
-            tables.add(new DocumentTable(name(row), grid, footer));
+            tables.add(new DocumentTable(name(run, row), grid, footer));
         }
         return new Document(
                 Document.NARROW_WIDTH,
@@ -235,9 +253,9 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                         .toList());
     }
 
-    private static Fields record(final Row row, final ForkResult fork) {
+    private Fields record(final Row row, final ForkResult fork) {
         return new Fields()
-                .with("row", name(row))
+                .with("row", name(run, row))
                 .with("round", fork.entry().round() + 1)
                 .with("ok", fork.entry().ok())
                 .with("per_second", ForkMetrics.throughputPerSecond(fork))

@@ -3,6 +3,8 @@ package io.fizeau.results.table;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
@@ -57,6 +59,18 @@ final class TransportSettings {
                 .distinct()
                 .collect(Collectors.joining("; "));
         LabeledText.of("process", List.of(versions)).forEach(lines::add);
+        LabeledText.of(
+                        "note",
+                        evaluation.scenarios().stream()
+                                .filter(scenario -> scenario.members().size() > 1
+                                        && scenario.members().stream()
+                                                .flatMap(member -> Diagnosis.of(member.row()).stream())
+                                                .anyMatch(diagnosis -> diagnosis.bottleneck() == Bottleneck.CLIENT))
+                                .map(scenario -> scenario.suite().title()
+                                        + ": the client is a limit, so the servers may differ more than this shows.")
+                                .distinct()
+                                .toList())
+                .forEach(lines::add);
         LabeledText.of("responses", responses(evaluation)).forEach(lines::add);
         evaluation.scenarios().stream()
                 .filter(scenario -> scenario.suite().metrics().contains(Metrics.BATCH_SIZE))
@@ -85,7 +99,7 @@ final class TransportSettings {
                 lines.add(name + ": " + NumberFormats.bytes(Math.round(total.applyAsDouble("receivedBytes") / requests))
                         + " each, with headers; "
                         + NumberFormats.pluralize(Math.round(total.applyAsDouble("reconnects")), "reconnect") + " in "
-                        + NumberFormats.count(requests) + " requests");
+                        + NumberFormats.pluralize(Math.round(requests), "request"));
             }
         });
         return lines;

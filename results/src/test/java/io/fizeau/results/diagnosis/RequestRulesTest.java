@@ -18,7 +18,9 @@ class RequestRulesTest {
         "SATURATING, 0.2, NaN, 950, 900, CONNECTIONS",
         "SATURATING, 0.2, NaN, 400, 300, UNKNOWN",
         "CLOSED_LOOP, 0.2, NaN, NaN, 0, SERVER",
-        "CLOSED_LOOP, 0.6, 30, NaN, 0, CLIENT",
+        "CLOSED_LOOP, 0.7, 30, NaN, 0, CLIENT",
+        "CLOSED_LOOP, 0.5, 50, NaN, 0, BOTH_SIDES",
+        "SATURATING, 0.2, 10, 650, 0, UNKNOWN",
         "CLOSED_LOOP, 0.1, NaN, NaN, 80, LINK_DELAY",
         "CLOSED_LOOP, 0.1, NaN, NaN, 20, UNKNOWN"
     })

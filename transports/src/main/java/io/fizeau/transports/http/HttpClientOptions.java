@@ -1,5 +1,7 @@
 package io.fizeau.transports.http;
 
+import java.net.URL;
+
 import io.fizeau.core.settings.Option;
 import java.util.List;
 
@@ -31,7 +33,7 @@ public final class HttpClientOptions {
 
     /** A text whose UTF-8 bytes each response must contain. */
     public static final Option<String> EXPECT_BODY = Option.text(
-            "expectBody", "", "a text that each response body must contain, after gzip or deflate is decoded");
+            "expectBody", "", "a substring that each response body must contain, after gzip or deflate is decoded");
 
     /** The path of the trust anchors. */
     public static final Option<String> CA_FILE =

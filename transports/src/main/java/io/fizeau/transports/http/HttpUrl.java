@@ -33,9 +33,8 @@ public record HttpUrl(boolean isSecure, String userInfo, String host, String por
     public static HttpUrl parse(final String text) {
         final Matcher url = SYNTAX.matcher(text);
         if (!url.matches()) {
-            throw TransportException.badRequest(
-                    "the URL '" + text.replaceFirst("(?s)(?<=//).*@", "")
-                            + "' must have the form http[s]://HOST[:PORT]/PATH, with other characters than visible ASCII percent-encoded");
+            throw TransportException.badRequest("the URL '" + text.replaceFirst("(?s)^(\\w+://)?.*@", "$1")
+                    + "' must have the form http[s]://HOST[:PORT]/PATH, in ASCII and without spaces");
         }
         final UnaryOperator<String> group = name -> Objects.requireNonNullElse(url.group(name), "");
         return new HttpUrl(

@@ -82,7 +82,9 @@ record PlanPrinter(RunContext context) implements RunListener {
         printSummary(plan, variants);
         if (plan.rows() instanceof SuitePlan) {
             println(Diagnostics.loadSummary());
-            println("Default CPU affinity: " + CpuPlacement.describeDefault() + '.');
+            if (plan.servers().noneMatch(ServerLocation::isExternal)) {
+                println("Default CPU affinity: " + CpuPlacement.describeDefault() + '.');
+            }
         }
         final Terminal terminal = context.settings().terminal();
         return plan.isSweep()
@@ -213,7 +215,10 @@ record PlanPrinter(RunContext context) implements RunListener {
                             .toList())
                     .forEach(server -> println("Server of " + server));
             if (!first.equals(PlannedVariant.DEFAULT)) {
-                println("Client and server: " + describe(variants.get(0)));
+                println((plan.rows().transports().stream().anyMatch(ConfiguredTransport::isClientOnly)
+                                ? "Client: "
+                                : "Client and server: ")
+                        + describe(variants.get(0)));
             }
             if (!baseline.isEmpty()) {
                 println("Baseline: " + baseline);

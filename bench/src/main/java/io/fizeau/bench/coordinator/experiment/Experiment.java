@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.JAVA;
@@ -273,6 +274,9 @@ public final class Experiment {
     public Experiment overriddenBy(final Experiment commandLine) {
         final Map<ExperimentKey<?>, Object> newValues = new HashMap<>(values);
         newValues.putAll(commandLine.values);
+        if (has(HEADER)) {
+            newValues.put(HEADER, RequestHeaders.merge(get(HEADER), commandLine.get(HEADER)));
+        }
         if (has(WARMUP) && JmhArguments.contains(commandLine.jmh, "-w")) {
             newValues.remove(WARMUP);
         }

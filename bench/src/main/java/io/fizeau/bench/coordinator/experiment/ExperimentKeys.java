@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.experiment;
 
+import java.net.URL;
+
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.core.settings.RequestOptions;
@@ -66,7 +68,7 @@ public final class ExperimentKeys {
             FOR_TRANSPORTS,
             ValueType.TEXT,
             "N",
-            "the most connections to --url; default: 10 for throughput, and up to "
+            "the maximum number of connections to --url; default: 10 for throughput, and up to "
                     + RequestOptions.CONNECTIONS.defaultText() + " for an open loop");
 
     /** Whether to use HTTP/2. */
@@ -119,7 +121,7 @@ public final class ExperimentKeys {
             FOR_TRANSPORTS,
             ValueType.TEXT.asPath(),
             "FILE",
-            "a configuration file with {host}, {port} and {tmp}; --command names its filled-in copy as {config}");
+            "a configuration file with {host}, {port} and {tmp}; --command names its rendered copy as {config}");
 
     /** The directory of the file that has set {@link #COMMAND}. Not registered, so a user cannot set it. */
     static final ExperimentKey<String> DIRECTORY =

@@ -60,7 +60,7 @@ public final class ExperimentYaml {
                 "",
                 Stream.concat(keys.stream().map(ExperimentKey::name), Stream.of(VARIANTS, JMH, SuiteSettings.PER_SUITE))
                         .toList());
-        ignoredKeys.forEach(key -> file.remove(fields, key));
+        ignoredKeys.stream().filter(key -> !key.equals(HEADER.name())).forEach(key -> file.remove(fields, key));
         try {
             Experiment experiment = blank.withJmh(file.jmhWords(fields))
                     .withVariants(variants(file, fields))

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The request headers of an experiment. A run stores its specs, so they have only {@linkplain HttpClientOptions#HEADERS keys} for the values. Stateless. */
 public final class RequestHeaders {
@@ -47,5 +48,11 @@ public final class RequestHeaders {
         return headers.stream()
                 .map(HttpClientOptions::headerName)
                 .anyMatch(HttpClientOptions.headerName(header)::equalsIgnoreCase);
+    }
+
+    /** Returns the defaults whose names are not overridden, and the overrides. */
+    static List<String> merge(final List<String> defaults, final List<String> overrides) {
+        return Stream.concat(defaults.stream().filter(header -> !containsName(overrides, header)), overrides.stream())
+                .toList();
     }
 }

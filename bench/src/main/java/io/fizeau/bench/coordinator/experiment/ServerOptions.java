@@ -94,11 +94,6 @@ public record ServerOptions(Map<String, String> options, List<String> headers) {
     ServerOptions withDefaults(final ServerOptions shared) {
         final Map<String, String> all = new TreeMap<>(shared.options);
         all.putAll(options);
-        return new ServerOptions(
-                all,
-                Stream.concat(
-                                shared.headers.stream().filter(header -> !RequestHeaders.containsName(headers, header)),
-                                headers.stream())
-                        .toList());
+        return new ServerOptions(all, RequestHeaders.merge(shared.headers, headers));
     }
 }

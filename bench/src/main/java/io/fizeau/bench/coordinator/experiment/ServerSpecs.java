@@ -5,6 +5,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.COMMAND;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.CONFIG;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.CONNECTIONS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
@@ -76,6 +77,9 @@ public final class ServerSpecs {
                     transports.stream().map(spec -> toSpec.apply(spec, shared)).toList());
         }
         checkHeaders(headerKeys(expanded), RequestHeaders.valuesByKey(headers).keySet());
+        PCAP.rejectIf(
+                experiment.get(PCAP) && !headers.isEmpty(),
+                "cannot be combined with --header or credentials: the capture would store their values");
         return withDefaultSuites(expanded.with(HEADER, headers));
     }
 

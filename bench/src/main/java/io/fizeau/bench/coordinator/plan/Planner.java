@@ -53,7 +53,7 @@ public final class Planner {
         for (final ExperimentKey<?> key : List.of(PRECISION, FAIL_ON_REGRESSION, BASELINE, METRIC, THRESHOLD)) {
             key.rejectIf(
                     !experiment.isDefault(key) && !rows.hasComparison(),
-                    "needs something to compare: select two transports, or use --against or variants");
+                    "needs something to compare: select two transports or URLs, or use --against or variants");
         }
         WHY.rejectIf(
                 experiment.get(WHY)

@@ -60,7 +60,7 @@ public record SlicePlan(
                                     .anyMatch(row -> transport(row, registries)
                                             .flatMap(ConfiguredTransport::runningServer)
                                             .isPresent())))
-                    .or(() -> Optional.of("only one row").filter(reason -> rows.size() == 1));
+                    .or(() -> Optional.of("nothing to compare").filter(reason -> rows.size() == 1));
             if (exclusionReason.isEmpty()) {
                 rows.forEach(row -> exclusionReason(row, registries.apply(row))
                         .ifPresentOrElse(

@@ -14,8 +14,10 @@ import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.results.run.TransportParameter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -32,7 +34,8 @@ final class Preflight {
      * @throws TransportException if none does.
      */
     static void check(final ConfiguredTransport transport) {
-        final NodeContext context = NodeContext.named("preflight", error -> {});
+        final List<Throwable> errors = new CopyOnWriteArrayList<>();
+        final NodeContext context = NodeContext.named("preflight", errors::add);
         final Optional<RunningProcess> process =
                 transport.startProcess(transport.loopbackAddress(), context, line -> {});
         try (Node node = transport.open(context)) {
@@ -48,6 +51,9 @@ final class Preflight {
                     attempt++) {
                 final Map<String, Long> earlierFailures = failures;
                 failures = request(node, connection);
+                if (!errors.isEmpty()) {
+                    throw TransportException.badRequest(TransportException.messageOf(errors.get(0)));
+                }
                 if (failures.equals(earlierFailures)) {
                     return;
                 }

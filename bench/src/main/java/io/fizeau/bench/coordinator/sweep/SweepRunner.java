@@ -22,6 +22,8 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.Saturation;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
@@ -131,7 +133,8 @@ public final class SweepRunner {
         progress.onDetail(title);
 
         final long startNs = System.nanoTime();
-        final ForkOutcome outcome = testbed.runStep(folder, row, duration, recorder.forkCount(), round);
+        final ForkOutcome outcome =
+                excuseLoadShedding(testbed.runStep(folder, row, duration, recorder.forkCount(), round));
         elapsedNs += System.nanoTime() - startNs;
         stepCount++;
         if (shutdown.isRequested() && !outcome.isOk()) {
@@ -155,9 +158,21 @@ public final class SweepRunner {
                 title + formatOutcome(outcome, evaluation, isExtended ? rowSweep.durationAt(rate) : Duration.ZERO));
     }
 
+    /** A sweep overloads the server on purpose, so failed requests fail only their rate. */
+    private static ForkOutcome excuseLoadShedding(final ForkOutcome outcome) {
+        return outcome.withFindings(outcome.findings().stream()
+                .map(finding -> finding.reportsFailedRequests()
+                        ? new ForkFinding(finding.kind(), ForkImpact.DISTORTION, finding.label(), finding.text())
+                        : finding)
+                .toList());
+    }
+
     private static StepEvaluation evaluate(
             final RowSweep rowSweep, final ForkOutcome outcome, final double rate, final Duration duration) {
         final RunResult result = outcome.result();
+        if (outcome.findings().stream().anyMatch(ForkFinding::reportsFailedRequests)) {
+            return StepEvaluation.saturated(outcome.reason());
+        }
         if (result == null) {
             return Saturation.isAbandoned(outcome.findings())
                     ? StepEvaluation.saturated("the backlog did not drain")

@@ -37,10 +37,13 @@ class HttpRunIT {
     @Test
     @Tag("ci")
     void shouldSendSecretsButNotStoreThem() throws Exception {
-        try (RunningProcess server = start(" 'X-Key: sesame' 'Authorization: Basic YWxpOmJhYmFiYQ=='");
-                FizeauProcess fizeau = run(
-                        "--url http://ali:bababa@" + server.address()
-                                + "/spin/1 --header X-Key:sesame --suites roundtrip,openloop,throughput --rates 100 --rounds 1")) {
+        Path experiment = Files.writeString(
+                home.resolve("server.yaml"),
+                "command: \"" + TimedHttpServer.command()
+                        + " 'X-Key: ses''ame' 'Authorization: Basic YWxpO''mJhYmFiYQ=='\"");
+        try (FizeauProcess fizeau = run(
+                experiment
+                        + " --url http://ali:bababa@{host}:{port}/spin/1 --header X-Key:sesame --suites roundtrip,openloop,throughput --rates 100 --rounds 1")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             assertThat(fizeau.out())
                     .contains("Throughput, GET /spin/1", "0 reconnects")
@@ -71,7 +74,7 @@ class HttpRunIT {
     @Test
     @Tag("ci")
     void shouldFailTheGateIfAFasterCandidateFailsOneRequestInTen() throws Exception {
-        try (RunningProcess server = start("");
+        try (RunningProcess server = start();
                 FizeauProcess fizeau = run(
                         "--url http://%s/sleep/1000 --url http://%<s/fail/10 --suites roundtrip --rounds 4 --fail-on-regression"
                                 .formatted(server.address()))) {
@@ -97,6 +100,17 @@ class HttpRunIT {
     }
 
     @Test
+    @Tag("ci")
+    void shouldInvalidateAServerThatDropsRequests() throws Exception {
+        try (RunningProcess server = start();
+                FizeauProcess fizeau =
+                        run("--url http://" + server.address() + "/drop/3 --suites throughput --rounds 1 --strict")) {
+            assertThat(fizeau.exitStatus()).isNotZero();
+            assertThat(fizeau.out()).contains("instead of answering");
+        }
+    }
+
+    @Test
     void shouldLetAVariantReplaceASharedKey() throws IOException {
         Path file = Files.writeString(home.resolve("servers.yaml"), """
             url: http://127.0.0.1:1/a
@@ -110,6 +124,7 @@ class HttpRunIT {
         assertThat(plan(file.toString()).plan())
                 .contains("headers Accept Other, connections 4", "headers Other Accept:2, connections 8")
                 .doesNotContain("A/A", "three");
+        assertThat(plan(file + " --header Key:four").plan()).contains("headers Accept Other Key,");
     }
 
     @Test
@@ -134,7 +149,7 @@ class HttpRunIT {
                 "--impair delay=1ms | add --command",
                 "--command server | must have {port}",
                 "--ca-file ca.pem | without an https URL",
-                "--streams 2 | need --http2",
+                "--streams 2 | requires --http2",
                 "--connections 2 --suites roundtrip | one request in flight",
                 "--rates 1k -- -p connections=2 | takes --connections",
                 "--header Key | NAME: VALUE",
@@ -142,6 +157,7 @@ class HttpRunIT {
                 "--expect-status ok | such as 200",
                 "--transports tcp-nio | with the transport tcp-nio",
                 "--hosts a,b | on the client's host",
+                "--header A:b --pcap | would store their values",
                 "--flamegraph | only Fizeau's client",
                 "--url ftp://a | must have the form"
             })
@@ -149,9 +165,9 @@ class HttpRunIT {
         assertThat(plan("--url http://127.0.0.1:1/ " + options).error()).contains(error);
     }
 
-    private static RunningProcess start(String arguments) {
+    private static RunningProcess start() {
         return RunningProcess.start(
-                new ManagedProcess(TimedHttpServer.command() + arguments, "", Duration.ofMinutes(1)),
+                new ManagedProcess(TimedHttpServer.command(), "", Duration.ofMinutes(1)),
                 HostPort.loopback(),
                 Thread::new,
                 line -> {},

@@ -23,7 +23,7 @@ class SlicePlanIT {
                 "--against self --suites roundtrip --metric p99.9 | not time-sliced (for the tail percentile of --metric)",
                 "--against self -- -prof gc                   | not sliced (-prof",
                 "--against self -- -r 100ms                   | 2 slices of 50 ms",
-                "--transports tcp-nio --suites roundtrip      | not sliced (only one row)",
+                "--transports tcp-nio --suites roundtrip      | not sliced (nothing to compare)",
                 "--against self --suites TinyBenchmark.sampled --transports inproc | not sliced (a plain JMH benchmark)",
                 "--baseline aeron-udp                         | Preset overview",
                 "--seed 1                                     | time-sliced: roundtrip, throughput; not sliced (emulated link): recovery",

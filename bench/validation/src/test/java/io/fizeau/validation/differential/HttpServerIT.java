@@ -37,6 +37,8 @@ class HttpServerIT extends DifferentialCases {
                 () -> checkStaticFile(1),
                 "static-32",
                 () -> checkStaticFile(32),
+                "load-shedding",
+                () -> checkCapacity("shed", 2_000, 8),
                 "example",
                 this::checkExample,
                 "fastest",
@@ -53,7 +55,7 @@ class HttpServerIT extends DifferentialCases {
         long serviceUs = Math.round(logUniform(random, 500, 5_000));
         switch (number % 4) {
             case 1 -> checkAgainstWrk(serviceUs);
-            case 2 -> checkCapacity(serviceUs, logUniform(random, 0.1, 20));
+            case 2 -> checkCapacity("spin", serviceUs, logUniform(random, 0.1, 20));
             case 3 -> checkLittlesLaw(40 * serviceUs, random.nextInt(2, 65));
             default -> checkLink(serviceUs, random.nextInt(10, 51));
         }
@@ -102,11 +104,12 @@ class HttpServerIT extends DifferentialCases {
         }
     }
 
-    private void checkCapacity(long serviceUs, double initialLoad) throws Exception {
+    private void checkCapacity(String action, long serviceUs, double initialLoad) throws Exception {
         double capacity = 1e6 / serviceUs;
         CommandResult result =
-                fizeau("sweep %s/spin/%s --from %s", managed(), serviceUs, Math.round(initialLoad * capacity));
+                fizeau("sweep %s/%s/%s --from %s", managed(), action, serviceUs, Math.round(initialLoad * capacity));
         assertBetween(result.table().at("/curves/0/maxSustainedPerSecond").asDouble(), 0.8 * capacity, 1.03 * capacity);
+        assertThat(result.text()).doesNotContain("Exit status");
         assertThat(result.table().at("/curves/0/limitedBy").asText())
                 .as(result.text())
                 .isEqualTo(Bottleneck.SERVER.label());

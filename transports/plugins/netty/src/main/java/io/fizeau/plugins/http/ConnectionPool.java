@@ -52,6 +52,7 @@ final class ConnectionPool extends CallbackConnection {
     private long unreplacedCount;
     private long requestCount;
     private long reconnectCount;
+    private long unansweredCount;
     private long receivedBytes;
 
     ConnectionPool(
@@ -99,6 +100,9 @@ final class ConnectionPool extends CallbackConnection {
     @Override
     public Map<String, Long> counters() {
         final Map<String, Long> counters = new HashMap<>(failures);
+        if (unansweredCount > 0) {
+            counters.put(RequestOptions.UNANSWERED, unansweredCount);
+        }
         counters.putAll(Map.of(
                 RequestOptions.REQUESTS, requestCount, "reconnects", reconnectCount, "receivedBytes", receivedBytes));
         return counters;
@@ -174,6 +178,12 @@ final class ConnectionPool extends CallbackConnection {
         } else {
             waiting.addFirst(exchange);
         }
+    }
+
+    /** Queues a request again that an unannounced close has left without a response. The server may have read it. */
+    void retryUnanswered(final Exchange exchange) {
+        unansweredCount++;
+        retry(exchange);
     }
 
     /** Ends a request whose response is complete. */

@@ -113,7 +113,7 @@ public final class HttpClientTransport extends LoopTransport {
                 "a CA file has no effect without an https URL");
         require(
                 settings.get(HttpClientOptions.HTTP2) || settings.get(RequestOptions.STREAMS) == 1,
-                "several streams need --http2");
+                "--streams requires --http2");
         final String method = settings.get(HttpClientOptions.METHOD);
         require(
                 method.matches("(?!CONNECT$)[A-Z-]*"),

@@ -142,7 +142,7 @@ abstract class PooledConnection extends ChannelInboundHandlerAdapter {
             } else if (exchange.hasStatus()) {
                 pool.end(exchange, "truncated response");
             } else if (mayRetryAfterClose()) {
-                pool.retry(exchange);
+                pool.retryUnanswered(exchange);
             } else {
                 pool.end(exchange, "connection closed without a response");
             }

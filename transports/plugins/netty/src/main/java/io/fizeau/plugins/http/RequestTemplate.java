@@ -26,15 +26,14 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.File;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -131,18 +130,14 @@ final class RequestTemplate {
 
     private static HttpHeaders readHeaders(final Settings options) {
         final HttpHeaders headers = new DefaultHttpHeaders();
-        final List<String> keys = HttpClientOptions.headerKeys(options.get(HttpClientOptions.HEADERS));
-        if (keys.isEmpty()) {
-            return headers;
+        final Map<String, String> values = RequestOptions.secrets(options);
+        for (final String key : HttpClientOptions.headerKeys(options.get(HttpClientOptions.HEADERS))) {
+            if (!values.containsKey(key)) {
+                throw TransportException.badRequest(
+                        "the value of the header " + key + " is missing: give it with --header");
+            }
+            headers.add(HttpClientOptions.headerName(key), values.get(key));
         }
-        final Properties values = new Properties();
-        try (Reader reader = Files.newBufferedReader(Path.of(options.get(RequestOptions.SECRETS_FILE)))) {
-            values.load(reader);
-        } catch (final IOException e) {
-            throw TransportException.badRequest(
-                    "the values of the headers " + keys + " are missing: give them with --header", e);
-        }
-        keys.forEach(key -> headers.add(HttpClientOptions.headerName(key), values.getProperty(key)));
         return headers;
     }
 

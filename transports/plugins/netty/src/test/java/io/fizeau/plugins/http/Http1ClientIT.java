@@ -2,6 +2,7 @@ package io.fizeau.plugins.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.core.settings.RequestOptions;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -69,8 +70,11 @@ class Http1ClientIT {
                 "HTTP/1.0 200 OK~~hello | CLOSE | expectBody=hello | 4"
             })
     void shouldAcceptEveryFramingAndCountTheReconnects(String response, Then then, String option, long reconnects) {
-        assertThat(Requests.send(5, serve(bytes(response), then), "connections=1&" + option))
-                .isEqualTo(
+        Map<String, Long> counters = Requests.send(5, serve(bytes(response), then), "connections=1&" + option);
+
+        assertThat(RequestOptions.failures(counters)).isEmpty();
+        assertThat(counters)
+                .containsAllEntriesOf(
                         Map.of("requests", 5L, "reconnects", reconnects, "receivedBytes", 5L * bytes(response).length));
         assertThat(requests).hasSize(5);
     }

@@ -1,0 +1,46 @@
+package io.fizeau.bench.coordinator.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.cli.EchoPlugin;
+import io.fizeau.bench.coordinator.progress.SweepProgress;
+import io.fizeau.bench.coordinator.runfolder.TckEntry;
+import io.fizeau.bench.engine.GracefulShutdown;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.simple.SimpleTransportAdapter;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TckOfServersTest {
+    @Test
+    void shouldTestAClientOnceForAllItsServers(@TempDir Path directory) {
+        Transports registry = Transports.of(List.of(new SimpleTransportAdapter(new EchoPlugin())), List.of());
+        List<String> tested = new ArrayList<>();
+        try (GracefulShutdown shutdown = new GracefulShutdown()) {
+            TckResults results = new TckResults(
+                    new TckCache(directory, registry, "0123"),
+                    new SweepProgress(new Terminal(
+                            new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8),
+                            false,
+                            120)),
+                    shutdown,
+                    (spec, onTest) -> {
+                        tested.add(spec);
+                        return new TckEntry("PASSED", 1, 0, 0, "");
+                    });
+            for (String spec : List.of(
+                    "echo?command=old", "echo?command=new", "echo?address=127.0.0.1:1", "echo?command=old&leak=true")) {
+                results.getOrRun(registry.resolve(spec));
+            }
+        }
+
+        assertThat(tested).containsExactly("echo?command=old", "echo?command=old&leak=true");
+    }
+}
