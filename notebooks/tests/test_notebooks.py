@@ -26,7 +26,7 @@ CHARTS = {
     "overview": "01 04 11", "sweep": "02", "sizes": "03", "recovery": "04", "competing": "04", "links": "04",
     "variants": "05", "consensus": "07", "compression": "08", "balancing": "09", "partitions": "10",
     "subscribers": "12", "slow-subscriber": "12", "lossy-subscriber": "12",
-    "server": "01 02 05 06",
+    "server": "01 02 05 06", "nginx": "01 05",
     "plugin": "01 06", "jar": "05", "distribution": "01 02", "trace": "02", "impairments": "01 04",
 }
 
