@@ -1,7 +1,5 @@
 package io.fizeau.transports.http;
 
-import java.net.URL;
-
 import io.fizeau.core.settings.Option;
 import java.util.List;
 

@@ -1,7 +1,5 @@
 package io.fizeau.bench.coordinator.experiment;
 
-import java.net.URL;
-
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.core.settings.RequestOptions;
