@@ -24,6 +24,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Transport;
+import io.fizeau.transports.http.HttpClientOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -264,6 +265,8 @@ final class VariantSet {
         return Stream.concat(
                         registry.transports().values().stream()
                                 .filter(PluginLoader::isPlugin)
+                                .filter(transport ->
+                                        !transport.options().contains(HttpClientOptions.URL)) // only --url selects it
                                 .map(Transport::name),
                         registry.layers().values().stream()
                                 .filter(PluginLoader::isPlugin)

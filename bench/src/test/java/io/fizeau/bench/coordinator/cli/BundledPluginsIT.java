@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,13 +66,25 @@ class BundledPluginsIT {
                         "--impair",
                         "loss=1%",
                         "--transports",
-                        String.join(",", names))
+                        names.stream()
+                                .map(name -> name.equals("http")
+                                        ? "http?url=http://{host}:{port}&command=server {port}"
+                                        : name)
+                                .collect(Collectors.joining(",")))
                 .plan();
 
         assertThat(names)
                 .allSatisfy(name -> assertThat(plan.lines().filter(line -> line.startsWith("  losses  " + name)))
                         .isNotEmpty()
                         .allMatch(line -> line.contains("cubic")));
+    }
+
+    @Test
+    void shouldMeasureTheTransportsOfThePluginThatNeedNoUrl() {
+        assertThat(DryRun.of(home, "run", "--suites=roundtrip", "--plugin=" + PLUGIN)
+                        .plan())
+                .contains(" netty ", " grpc ")
+                .doesNotContain(" http ");
     }
 
     @Test
