@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,15 +32,17 @@ class SweepCommandIT {
             assertThat(manifest.get("complete").asBoolean()).isTrue();
             assertThat(manifest.get("host").get("hostName").asText()).isEqualTo("<host>");
             // A busy host can be saturated at the first rate, and the sweep then tries lower ones.
+            // Those can have too few messages to tell whether the load generator was late.
             JsonNode forks = manifest.get("forks");
-            assertThat(forks.findValuesAsText("sweep")).containsOnly("fail");
+            List<String> outcomes = forks.findValuesAsText("sweep");
+            assertThat(outcomes).startsWith("fail").isSubsetOf("fail", "inconclusive", "extended");
             JsonNode fork = forks.get(0);
             assertThat(fork.get("params").get("rate").asText()).isEqualTo("2000");
             assertThat(runFolder().resolve(fork.get("file").asText())).exists();
             JsonNode bracket = manifest.get("sweep").get("brackets").get(0);
             assertThat(bracket.get("state").asText()).isEqualTo("NONE_SUSTAINED");
             assertThat(bracket.get("failedPerSecond").asDouble())
-                    .isEqualTo(forks.get(forks.size() - 1)
+                    .isEqualTo(forks.get(outcomes.lastIndexOf("fail"))
                             .get("params")
                             .get("rate")
                             .asDouble());
