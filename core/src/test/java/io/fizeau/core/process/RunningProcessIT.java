@@ -149,7 +149,7 @@ class RunningProcessIT {
     @Test
     void shouldNoticeTheExitOfACommandWhoseDaemonKeepsTheOutputOpen() {
         assumeTrue(HostPlatform.isLinux(), "needs Linux: setsid");
-        // The daemon ends when nobody reads its output.
+        // The daemon exits on SIGPIPE once the pipe is closed.
         assertThatThrownBy(
                         () -> start(
                                 ": {port}; setsid sh -c 'touch {tmp}/up; while echo; do sleep 0.1; done' & until [ -e {tmp}/up ]; do sleep 0.1; done"))
