@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.collections.ArrayUtil;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
@@ -40,7 +42,7 @@ final class MemoryNode implements Node {
     private final SendMode sendMode;
     private final boolean isBlocking;
     private final ResourceLeak leak;
-    private final List<MemoryListener> listeners = new CopyOnWriteArrayList<>();
+    private final AtomicReference<MemoryListener[]> listeners = new AtomicReference<>(new MemoryListener[0]);
     private final List<MemoryConnection> connections = new CopyOnWriteArrayList<>();
     private final List<MemoryConnection> closedConnections = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -83,7 +85,7 @@ final class MemoryNode implements Node {
             }
             network.put(boundAddress.text(), listener);
         }
-        listeners.add(listener);
+        listeners.updateAndGet(all -> ArrayUtil.add(all, listener));
         return listener;
     }
 
@@ -121,7 +123,7 @@ final class MemoryNode implements Node {
             return;
         }
         if (fault != Fault.LEAK_ADDRESS) {
-            listeners.forEach(MemoryListener::close);
+            List.of(listeners.get()).forEach(MemoryListener::close);
         }
         if (fault != Fault.LEAVE_CONNECTIONS_OPEN) {
             closeConnections();
@@ -176,7 +178,7 @@ final class MemoryNode implements Node {
 
     void unregister(final MemoryListener listener) {
         network.remove(listener.address().text(), listener);
-        listeners.remove(listener);
+        listeners.updateAndGet(all -> ArrayUtil.remove(all, listener));
         if (fault == Fault.CLOSE_ALL_WITH_LISTENER) {
             closeConnections();
         }
@@ -202,8 +204,8 @@ final class MemoryNode implements Node {
 
     private int doWork(final int limit) {
         int workCount = 0;
-        for (int i = 0; i < listeners.size(); i++) {
-            workCount += accept(listeners.get(i));
+        for (final MemoryListener listener : listeners.get()) {
+            workCount += accept(listener);
         }
         int messages = 0;
         for (int i = 0; i < connections.size(); i++) {
