@@ -22,6 +22,7 @@ public final class SuiteRunBuilder {
     private final RunFolderBuilder builder;
     private final SplittableRandom random;
     private int rounds = 6;
+    private Map<Metric, Double> counters = Map.of();
     private ToDoubleFunction<Metric> cpuFactor = metric -> 1;
 
     public SuiteRunBuilder(Path folder) {
@@ -44,6 +45,12 @@ public final class SuiteRunBuilder {
     /** Scales the CPU times and the suite's own costs of the following rows. */
     public SuiteRunBuilder cpu(ToDoubleFunction<Metric> factor) {
         cpuFactor = factor;
+        return this;
+    }
+
+    /** Adds secondary results without noise to the following rows. */
+    public SuiteRunBuilder counters(Map<Metric, Double> values) {
+        counters = values;
         return this;
     }
 
@@ -101,6 +108,7 @@ public final class SuiteRunBuilder {
                     cpu.id(),
                     result((cpu.equals(Metrics.SERVER_CPU) ? 800 : 700) * cpuFactor.applyAsDouble(cpu), cpu.unit()));
         }
+        counters.forEach((metric, value) -> secondary.set(metric.id(), result(value, metric.unit())));
         builder.fork(
                 round,
                 "io.fizeau.bench.suite." + suite.benchmark()

@@ -1,11 +1,15 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,8 +75,20 @@ public final class RegressionGate {
         doubts.add("Undecided: " + reason);
     }
 
-    /** Adds the failed forks of a row, if it has any. Those of a candidate are a regression. */
-    void addFailures(final String name, final Row row, final boolean isCandidate) {
+    /** Adds what the comparisons of a row do not show. The failed forks of a candidate are a regression. */
+    void addRow(final String name, final Row row, final boolean isCandidate) {
+        addFailures(name, row, isCandidate);
+        // Such a baseline is faster than its result by an unknown factor. Only its CPU time would show a regression.
+        if (!isCandidate
+                && !RowMetrics.value(row, Metrics.PROCESS_CPU).isPresent()
+                && Diagnosis.of(row)
+                        .filter(diagnosis -> diagnosis.bottleneck() == Bottleneck.CLIENT)
+                        .isPresent()) {
+            addDoubt(name + ": the client is the limit; start the servers with --command, to compare their CPU time");
+        }
+    }
+
+    private void addFailures(final String name, final Row row, final boolean isCandidate) {
         final List<ForkEntry> failures = row.forks().stream()
                 .map(ForkResult::entry)
                 .filter(fork -> !fork.ok())

@@ -40,16 +40,14 @@ public record RunComparison(
         final RegressionGate gate = new RegressionGate();
         comparisons.forEach(comparison -> gate.add(names.shortName(comparison.row()), comparison));
         errors.forEach(gate::addDoubt);
-        addFailures(gate, base, false);
-        addFailures(gate, candidate, true);
+        addRows(gate, base, false);
+        addRows(gate, candidate, true);
         return gate;
     }
 
-    private static void addFailures(final RegressionGate gate, final ComparisonSide side, final boolean isCandidate) {
+    private static void addRows(final RegressionGate gate, final ComparisonSide side, final boolean isCandidate) {
         for (final Run run : side.runs()) {
-            run.rows()
-                    .forEach(row ->
-                            gate.addFailures(row.key() + " in " + run.name(), row, isCandidate && run.isIntact()));
+            run.rows().forEach(row -> gate.addRow(row.key() + " in " + run.name(), row, isCandidate && run.isIntact()));
         }
     }
 

@@ -199,7 +199,7 @@ public final class RunEvaluation {
         }
         for (final Scenario scenario : scenarios) {
             for (final ScenarioMember member : scenario.members()) {
-                gate.addFailures(
+                gate.addRow(
                         fullName(member.key()), member.row(), member.baseline().isPresent() && run.isIntact());
             }
             if (hasVariants() && !scenario.comparedParameter().isEmpty()) {

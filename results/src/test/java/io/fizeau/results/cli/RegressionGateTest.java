@@ -10,12 +10,14 @@ import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.SequentialStoppingRule;
+import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
@@ -88,6 +90,24 @@ class RegressionGateTest {
                 .write();
 
         assertThat(execute("show", run).errors()).anyMatch(line -> line.matches("Worse: .*availability <1.* vs. 9.*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.2, false, 0", "0.95, false, 3", "0.95, true, 0"})
+    void shouldNotPassIfTheClientHidesTheServers(double clientBusy, boolean isManaged, int status) {
+        Map<Metric, Double> counters =
+                new HashMap<>(Map.of(Counter.CLIENT_BUSY.metric(), clientBusy, Counter.MAX_IN_FLIGHT.metric(), 1.0));
+        if (isManaged) {
+            counters.put(Metrics.PROCESS_CPU, 50.0);
+        }
+        SuiteRunBuilder run = new SuiteRunBuilder(folder.resolve("run")).counters(counters);
+        for (String name : List.of("old", "new")) {
+            run.variant(name);
+            run.row(StoredSuites.ROUND_TRIP, Map.of("variant", name), 1);
+        }
+
+        assertThat(execute("show", run.write(), "--fail-on-regression").status())
+                .isEqualTo(status);
     }
 
     @Test
