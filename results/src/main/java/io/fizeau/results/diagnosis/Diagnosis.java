@@ -60,9 +60,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         if (Double.isNaN(evidence.get(Counter.CLIENT_BUSY))) {
             return new Diagnosis(Bottleneck.UNKNOWN, "no fork has the counters of Linux's scheduler");
         }
-        return rules(evidence).stream()
-                .flatMap(rule -> rule.apply(evidence).stream())
-                .findFirst()
+        return first(rules(evidence), evidence)
                 .orElseGet(() -> new Diagnosis(Bottleneck.UNKNOWN, CommonRules.busyText(evidence)));
     }
 
@@ -72,6 +70,11 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
             return isRate ? RequestRules.FOR_RATE : RequestRules.FOR_LATENCY;
         }
         return isRate ? RateRules.BY_PRECEDENCE : LatencyRules.BY_PRECEDENCE;
+    }
+
+    static Optional<Diagnosis> first(
+            final List<Function<Evidence, Optional<Diagnosis>>> rules, final Evidence evidence) {
+        return rules.stream().flatMap(rule -> rule.apply(evidence).stream()).findFirst();
     }
 
     static Optional<Diagnosis> when(final boolean applies, final Bottleneck bottleneck, final String evidence) {

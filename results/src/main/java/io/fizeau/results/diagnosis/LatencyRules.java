@@ -23,14 +23,18 @@ import java.util.function.Function;
 
 /** The rules that explain why a latency is not lower. Stateless. */
 final class LatencyRules {
-    /** The first rule that applies decides. What the link adds is known exactly, so it comes first. */
-    static final List<Function<Evidence, Optional<Diagnosis>>> BY_PRECEDENCE = List.of(
+    /** The causes outside client and server. What the link adds is known exactly, so it comes first. */
+    private static final List<Function<Evidence, Optional<Diagnosis>>> ENVIRONMENT = List.of(
             LatencyRules::loss,
             LatencyRules::linkRate,
             LatencyRules::linkDelay,
             CommonRules::emulator,
             CommonRules::cpuShortage,
-            CommonRules::generator,
+            CommonRules::generator);
+
+    /** The first rule that applies decides. */
+    static final List<Function<Evidence, Optional<Diagnosis>>> BY_PRECEDENCE = List.of(
+            LatencyRules::environment,
             LatencyRules::oneSide,
             LatencyRules::badSubscriber,
             LatencyRules::window,
@@ -61,7 +65,11 @@ final class LatencyRules {
 
     private LatencyRules() {}
 
-    static Optional<Diagnosis> loss(final Evidence row) {
+    static Optional<Diagnosis> environment(final Evidence row) {
+        return Diagnosis.first(ENVIRONMENT, row);
+    }
+
+    private static Optional<Diagnosis> loss(final Evidence row) {
         final boolean hasTail = row.isAboutTail() && row.get(TAIL_LATENCY) > 0;
         final double latencyNs = row.get(hasTail ? TAIL_LATENCY : MEDIAN_LATENCY);
         final double share = hasTail ? 0.01 : 0.5;
@@ -89,14 +97,14 @@ final class LatencyRules {
                                 "packets are lost, but their recovery does not explain so high a latency"));
     }
 
-    static Optional<Diagnosis> linkRate(final Evidence row) {
+    private static Optional<Diagnosis> linkRate(final Evidence row) {
         return Diagnosis.when(
                 dominates(row, row.get(TRANSMISSION_TIME)) && !dominates(row, row.get(RTT)),
                 Bottleneck.LINK_RATE,
                 "serialisation takes " + row.text(TRANSMISSION_TIME) + " of a p50 of " + row.text(MEDIAN_LATENCY));
     }
 
-    static Optional<Diagnosis> linkDelay(final Evidence row) {
+    private static Optional<Diagnosis> linkDelay(final Evidence row) {
         // The copies of a fan-out cross the link in one direction.
         final double delayNs = row.get(RTT) / (row.isFanOut() && row.get(Counter.RELAY_BUSY) >= 0 ? 2 : 1);
         return Diagnosis.when(dominates(row, delayNs), Bottleneck.LINK_DELAY, roundTripsText(row));

@@ -30,12 +30,7 @@ final class RequestRules {
             RequestRules::queueAtServer);
 
     static final List<Function<Evidence, Optional<Diagnosis>>> FOR_LATENCY = List.of(
-            LatencyRules::loss,
-            LatencyRules::linkRate,
-            LatencyRules::linkDelay,
-            CommonRules::emulator,
-            CommonRules::cpuShortage,
-            CommonRules::generator,
+            LatencyRules::environment,
             RequestRules::busyClient,
             RequestRules::busyServer,
             RequestRules::connections,
