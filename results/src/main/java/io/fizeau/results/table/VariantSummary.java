@@ -25,6 +25,9 @@ final class VariantSummary {
     private static final String COLLECTOR = "collector";
     private static final int HASH_LENGTH = 10;
 
+    /** A variant whose forks all failed has not described its JVM. */
+    private static final String UNREPORTED = "?";
+
     private static final List<Function<Variant, String>> PROPERTIES = List.of(
             variant -> Variant.readable(TransportParameter.client(variant.transport())),
             VariantSummary::build,
@@ -48,7 +51,12 @@ final class VariantSummary {
         final List<Variant> variants = manifest.comparison().variants();
         final List<Function<Variant, String>> differingProperties = Stream.<Function<Variant, String>>concat(
                         PROPERTIES.stream(), Stream.of(variant -> ownServerOptions(variant, variants)))
-                .filter(property -> variants.stream().map(property).distinct().count() > 1)
+                .filter(property -> variants.stream()
+                                .map(property)
+                                .filter(value -> !value.equals(UNREPORTED))
+                                .distinct()
+                                .count()
+                        > 1)
                 .toList();
         return differingProperties.isEmpty()
                 ? List.of()
@@ -58,6 +66,7 @@ final class VariantSummary {
                                         ", ",
                                         differingProperties.stream()
                                                 .map(property -> property.apply(variant))
+                                                .filter(value -> !value.equals(UNREPORTED))
                                                 .toArray(String[]::new))
                                 + twin(variant, variants))
                         .toList();
@@ -140,7 +149,7 @@ final class VariantSummary {
         if (differ(client, server)) {
             return prefix + client + " (client) and " + server + " (server)";
         }
-        return client.isEmpty() ? "" : prefix + client;
+        return client.isEmpty() ? UNREPORTED : prefix + client;
     }
 
     private static String build(final Variant variant) {

@@ -40,6 +40,10 @@ class JvmReportingTest {
             }
         }
         ((ObjectNode) run.manifest().at("/variants/1/jvm")).put("collector", "Z");
+        assertThat(output(new ShowCommand(), run.write().toString()))
+                .as("what only one variant has reported is no difference")
+                .doesNotContain("vZ: ZGC,");
+        ((ObjectNode) run.manifest().at("/variants/0/jvm")).put("collector", "G1");
 
         assertThat(output(new ShowCommand(), run.write().toString()))
                 .contains("vG1 (2 forks): client 2 GCs in 20.0 ms, safepoints 4.00 ms; server 0 GCs")
