@@ -53,8 +53,7 @@ public record SlicePlan(
         final Map<PlannedRow, String> exclusionReasons = new HashMap<>();
         final Map<String, List<String>> suitesByStatus = new LinkedHashMap<>();
         for (final List<PlannedRow> rows : scenarios) {
-            final Optional<String> exclusionReason = Slicing.exclusionReason(
-                            request, rows.get(0), jmh.apply(rows.get(0)))
+            Optional<String> exclusionReason = Slicing.exclusionReason(request, rows.get(0), jmh.apply(rows.get(0)))
                     .or(() -> Optional.of("a running server cannot be suspended")
                             .filter(reason -> rows.stream()
                                     .anyMatch(row -> transport(row, registries)
@@ -66,15 +65,14 @@ public record SlicePlan(
                         .ifPresentOrElse(
                                 reason -> exclusionReasons.put(row, reason),
                                 () -> slicedRows.put(row, Slicing.of(row, jmh.apply(row)))));
+                if (rows.stream().filter(slicedRows::containsKey).count() < 2) {
+                    rows.forEach(slicedRows::remove);
+                    exclusionReason = Optional.of("a transport cannot be suspended");
+                }
             }
             suitesByStatus
                     .computeIfAbsent(
                             exclusionReason
-                                    .or(() -> Optional.of("a transport cannot be suspended")
-                                            .filter(reason -> rows.stream()
-                                                            .filter(slicedRows::containsKey)
-                                                            .count()
-                                                    < 2))
                                     .map(reason -> "not sliced (" + reason + ')')
                                     .orElse(SLICED),
                             status -> new ArrayList<>())
