@@ -1,7 +1,6 @@
 package io.fizeau.core.process;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The output of a managed process. It passes the first lines on at once and the last ones at the end, so that a program
@@ -22,21 +22,23 @@ final class ProcessOutput {
     private static final Pattern VERSION =
             Pattern.compile("(?i)\\bversion\\b[=: ]+(?:[\\w-]+/)?v?(\\d[\\w.+-]*\\w|\\d)");
 
+    /** A server may log its token without the scheme, such as "Bearer" (RFC 9110, section 11.4). */
+    private static final Pattern AUTH_SCHEME = Pattern.compile("^\\w+ +");
+
     private final Consumer<String> consumer;
-    private final List<String> secrets = new ArrayList<>();
+    private final List<String> secrets;
     private final Deque<String> lastLines = new ArrayDeque<>();
     private long lineCount; // guarded by this, as is version
     private String version = "";
 
-    ProcessOutput(final Consumer<String> consumer) {
+    ProcessOutput(final Consumer<String> consumer, final Collection<String> secrets) {
         this.consumer = consumer;
-    }
-
-    synchronized void redact(final Collection<String> texts) {
-        texts.stream()
-                .filter(text -> !text.isEmpty())
+        this.secrets = secrets.stream()
+                .flatMap(secret -> Stream.of(secret, AUTH_SCHEME.matcher(secret).replaceFirst("")))
+                .filter(secret -> !secret.isEmpty())
+                .distinct()
                 .sorted(Comparator.comparingInt(String::length).reversed())
-                .forEach(secrets::add);
+                .toList();
     }
 
     synchronized void add(final String rawLine) {
@@ -44,15 +46,18 @@ final class ProcessOutput {
         for (final String secret : secrets) {
             wholeLine = wholeLine.replace(secret, "<value>");
         }
-        final String line = wholeLine.substring(0, Math.min(wholeLine.length(), MAX_LINE_CHARS));
+        final String line = truncate(wholeLine);
         if (lastLines.size() == MAX_LINES) {
             lastLines.removeFirst();
         }
         lastLines.addLast(line);
         if (++lineCount <= MAX_LINES) {
             consumer.accept(line);
-            final Matcher matcher = VERSION.matcher(line);
-            if (version.isEmpty() && matcher.find()) {
+            // A secret such as "1" can occur in the version by chance.
+            final Matcher matcher = VERSION.matcher(truncate(rawLine));
+            if (version.isEmpty()
+                    && matcher.find()
+                    && secrets.stream().noneMatch(secret -> secret.contains(matcher.group(1)))) {
                 version = matcher.group(1);
             }
         }
@@ -82,5 +87,9 @@ final class ProcessOutput {
                 ? "it printed nothing"
                 : "its output ends with: "
                         + String.join(" | ", lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size()));
+    }
+
+    private static String truncate(final String line) {
+        return line.substring(0, Math.min(line.length(), MAX_LINE_CHARS));
     }
 }

@@ -82,12 +82,12 @@ public final class RunningProcess implements AutoCloseable {
             final ManagedProcess declaration,
             final HostPort address,
             final ThreadFactory threads,
-            final Consumer<String> outputConsumer,
+            final ProcessOutput output,
             final Consumer<TransportException> exitHandler) {
         this.declaration = declaration;
         this.configText = declaration.readConfig();
         this.address = address;
-        this.output = new ProcessOutput(outputConsumer);
+        this.output = output;
         this.reader = threads.newThread(() -> {
             exitReason = runToExit();
             if (isServing) {
@@ -103,6 +103,7 @@ public final class RunningProcess implements AutoCloseable {
      * @param threads creates the thread that starts the process and reads its output. The process inherits its CPU
      *     affinity.
      * @param outputConsumer receives the first and the last lines of standard output and standard error.
+     * @param secrets the texts that are removed from these lines, and from error messages.
      * @param exitHandler receives the error if the process exits after this method has returned, and before it is closed.
      * @return the process, which the caller must close.
      * @throws TransportException if the port is in use, or the process exits or is not ready in time. The message has the
@@ -113,9 +114,14 @@ public final class RunningProcess implements AutoCloseable {
             final HostPort bindAddress,
             final ThreadFactory threads,
             final Consumer<String> outputConsumer,
+            final Collection<String> secrets,
             final Consumer<TransportException> exitHandler) {
         final RunningProcess process = new RunningProcess(
-                declaration, freeAddress(declaration, bindAddress), threads, outputConsumer, exitHandler);
+                declaration,
+                freeAddress(declaration, bindAddress),
+                threads,
+                new ProcessOutput(outputConsumer, secrets),
+                exitHandler);
         process.reader.start();
         try {
             process.awaitReady();
@@ -134,11 +140,6 @@ public final class RunningProcess implements AutoCloseable {
     /** Returns the number that first follows the word "version" in the output; empty if there is none. */
     public String version() {
         return output.version();
-    }
-
-    /** Removes these texts from all further output, in case the process logs its requests. */
-    public void redact(final Collection<String> secrets) {
-        output.redact(secrets);
     }
 
     /** Returns the command and the end of its output, as clauses of an error message. */

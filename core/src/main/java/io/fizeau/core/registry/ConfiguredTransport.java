@@ -215,10 +215,8 @@ public final class ConfiguredTransport {
                     hasFixedRequest() ? RequestOptions.secrets(settings).values() : List.of();
             final ThreadRole role = new ThreadRole(
                     "managed process", isClientOnly() ? ThreadRoleKind.WORKER : ThreadRoleKind.DRIVER, false);
-            final RunningProcess running =
-                    RunningProcess.start(process, hostPort, context.threads(role), output, context.errors()::onError);
-            running.redact(secrets);
-            return running;
+            return RunningProcess.start(
+                    process, hostPort, context.threads(role), output, secrets, context.errors()::onError);
         });
     }
 

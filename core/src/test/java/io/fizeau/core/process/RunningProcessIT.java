@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("ci")
 class RunningProcessIT {
+    private final List<String> secrets = new ArrayList<>();
     private final List<String> output = new CopyOnWriteArrayList<>();
     private final List<TransportException> exits = new CopyOnWriteArrayList<>();
 
@@ -115,6 +117,16 @@ class RunningProcessIT {
     }
 
     @Test
+    void shouldRemoveSecretsFromTheFirstLinesToo() {
+        secrets.addAll(List.of("Bearer sesame", "1", "2024-06"));
+        try (RunningProcess process = start(
+                "echo token=sesame; echo version 2024-06; echo version 1.2; echo ready; exec sleep 60; : {port}")) {
+            assertThat(output).startsWith("token=<value>", "version <value>");
+            assertThat(process.version()).isEqualTo("1.2");
+        }
+    }
+
+    @Test
     void shouldRejectACommandWithoutThePort() {
         assertThatThrownBy(() -> start("server --port 6379")).hasMessageContaining("must contain {port}");
     }
@@ -124,7 +136,7 @@ class RunningProcessIT {
     }
 
     private RunningProcess start(ManagedProcess process, HostPort address) {
-        return RunningProcess.start(process, address, Thread::new, output::add, exits::add);
+        return RunningProcess.start(process, address, Thread::new, output::add, secrets, exits::add);
     }
 
     @Test

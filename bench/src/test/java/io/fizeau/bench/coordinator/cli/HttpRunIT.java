@@ -171,6 +171,7 @@ class HttpRunIT {
                 HostPort.loopback(),
                 Thread::new,
                 line -> {},
+                List.of(),
                 error -> {});
     }
 

@@ -75,8 +75,8 @@ class ManagedProcessIT {
     @Test
     void shouldTestAndMeasureARunningServer() throws IOException, InterruptedException {
         ManagedProcess command = new ManagedProcess(server(0, "none"), "", Duration.ofMinutes(1));
-        try (RunningProcess server =
-                        RunningProcess.start(command, HostPort.loopback(), Thread::new, line -> {}, error -> {});
+        try (RunningProcess server = RunningProcess.start(
+                        command, HostPort.loopback(), Thread::new, line -> {}, List.of(), error -> {});
                 FizeauProcess fizeau = run("echo", "--server " + server.address() + " --suites roundtrip")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             assertThat(fizeau.err()).contains("PASSED", "conformance tests of echo, once per build");

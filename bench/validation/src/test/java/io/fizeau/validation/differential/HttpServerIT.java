@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -167,6 +168,6 @@ class HttpServerIT extends DifferentialCases {
     }
 
     private static RunningProcess start(ManagedProcess process) {
-        return RunningProcess.start(process, HostPort.loopback(), Thread::new, line -> {}, error -> {});
+        return RunningProcess.start(process, HostPort.loopback(), Thread::new, line -> {}, List.of(), error -> {});
     }
 }
