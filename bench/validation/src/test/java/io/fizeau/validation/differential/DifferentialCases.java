@@ -22,7 +22,7 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * The base class of the tests that compare one quantity with an independent reference. A case that passes is right, one that
- * fails is wrong, and one that is aborted was refused by Fizeau for a reason of this host.
+ * fails is wrong, and one that is aborted was refused: Fizeau or the reference has no usable value.
  *
  * <p>The environment variable {@code FIZEAU_SEED} repeats a draw. {@code FIZEAU_CASE} selects cases by their names, separated
  * by commas; it may also name numbers beyond the default cases.
@@ -141,6 +141,9 @@ abstract class DifferentialCases {
             allowed = Math.max(tolerance.applyAsDouble(centre), spread);
         }
         assertBetween(measured, centre - allowed, centre + allowed);
+        if (allowed >= centre) {
+            CommandResult.refuse("the reference varies so much that even zero would be right");
+        }
     }
 
     private static String text(double value) {
