@@ -179,7 +179,10 @@ final class ComparisonEngine {
         if (rounds < Verdict.MIN_ROUNDS) {
             return Verdict.TOO_FEW_ROUNDS;
         }
-        if (baseline.canStallsExplain(candidate) || candidate.canStallsExplain(baseline)) {
+        if (baseline.isStalledStream
+                || candidate.isStalledStream
+                || baseline.canStallsExplain(candidate)
+                || candidate.canStallsExplain(baseline)) {
             return Verdict.HOST_STALLS;
         }
         return baseline.isUncertainWithoutStalls()
@@ -282,6 +285,7 @@ final class ComparisonEngine {
         private final Map<String, Double> valuesByRound = new LinkedHashMap<>();
         private final Map<String, Integer> roundIndexes = new LinkedHashMap<>();
         private final int lastRound;
+        private final boolean isStalledStream;
         private final List<Double> valuesByRun = new ArrayList<>();
         private final RowMetric rowMetric;
         private final MetricValue value;
@@ -307,6 +311,7 @@ final class ComparisonEngine {
                 valuesByRun.add(RatioEstimate.geometricMean(values));
             }
             value = MetricValue.of(rowMetric, forks);
+            isStalledStream = runs.stream().map(RunRow::row).anyMatch(StallRule::determinesThroughput);
             lastRound = runs.stream()
                     .flatMap(each -> each.row().forks().stream())
                     .mapToInt(fork -> fork.entry().round())

@@ -27,8 +27,8 @@ public enum Verdict {
     TOO_FEW_ROUNDS("too few rounds", "a verdict needs " + Verdict.MIN_ROUNDS + " rounds"),
     /** The percentile is uncertain on one side, or censored on both. */
     UNCERTAIN("uncertain", "the percentile is uncertain"),
-    /** The percentile is uncertain on one side because of host stalls, which can explain the other side's value too. */
-    HOST_STALLS("host stalls", "host stalls can determine the percentile"),
+    /** Host stalls determine the value of one side, and can explain the difference. */
+    HOST_STALLS("host stalls", "host stalls can determine the value"),
     /** A tail percentile comes from time slices, whose boundaries need not delay both sides equally. */
     SLICED_TAIL("sliced tail", "time slices can raise the tails of the two sides differently (use --no-slices)"),
     /** The sides were not interleaved, and a side has only one run. */

@@ -1,9 +1,10 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
 
 /**
- * The rule that says which latency percentiles of a fork measure the host's stalls instead of the transport. Stalls can
+ * The rule that says which results measure the host's stalls instead of the transport. Stalls can
  * determine a percentile if they delay more messages than lie beyond it, and are long enough to explain its value. Such
  * a percentile is uncertain. A fork that recorded no stalls has none. Stateless.
  */
@@ -14,7 +15,20 @@ public final class StallRule {
      */
     private static final double MAX_DELAY_IN_LONGEST_STALLS = 4;
 
+    /** The tolerated stalled fraction of a stream. One busy process per CPU causes about 0.75. */
+    private static final double MAX_STALLED_FRACTION = 0.4;
+
     private StallRule() {}
+
+    /**
+     * Returns whether the row is a saturating stream whose rate the OS scheduler determines. Flow control lets it advance only
+     * while client and server both run, so the rate follows the overlap of their CPU time.
+     */
+    public static boolean determinesThroughput(final Row row) {
+        return row.mode().equals("thrpt")
+                && !OpenLoopMetrics.isOpenLoop(row)
+                && ForkMetrics.summarize(row, StallMetrics::fraction).median() > MAX_STALLED_FRACTION;
+    }
 
     /**
      * Returns whether host stalls can determine a percentile of the fork's message latencies.

@@ -217,13 +217,6 @@ public record FindingKind(String name, FindingCategory category, String label, S
             "oversubscribed",
             "{threads} spinning threads ({roles}) on {cpus:CPU}");
 
-    /** Host stalls distort a metric that they usually do not affect. */
-    public static final FindingKind HOST_NOISE = new FindingKind(
-            "HOST_NOISE",
-            FindingCategory.NOISE,
-            "host noise",
-            "host noise: stalls dominate the {metric}, so a verdict may be wrong; stop other processes");
-
     /** The load generator's own schedule lag is a significant part of the response time. */
     public static final FindingKind GENERATOR_LAG = new FindingKind(
             "GENERATOR_LAG",

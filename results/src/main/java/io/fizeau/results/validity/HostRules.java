@@ -1,8 +1,5 @@
 package io.fizeau.results.validity;
 
-import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.OpenLoopMetrics;
-import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
@@ -14,27 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the host: noise during the measurement, and spinning threads that compete for CPUs. */
+/** Checks whether spinning threads compete for CPUs. */
 final class HostRules {
-    /** The tolerated stalled fraction of a throughput benchmark. One busy process per CPU causes about 0.75. */
-    private static final double MAX_STALLED_FRACTION = 0.4;
 
     private static final Pattern CPU_LIST = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*+");
     private static final String SPIN = "spin";
 
     private HostRules() {}
-
-    /**
-     * Warns if host stalls distort the throughput. Flow control lets a stream advance only while both client and server are
-     * running, so its throughput depends on how much their CPU time overlaps.
-     */
-    static Stream<Finding> noise(final Run run, final Row row) {
-        return row.mode().equals("thrpt")
-                        && !OpenLoopMetrics.isOpenLoop(row)
-                        && ForkMetrics.summarize(row, StallMetrics::fraction).median() > MAX_STALLED_FRACTION
-                ? Stream.of(Finding.warning(FindingKind.HOST_NOISE, "throughput"))
-                : Stream.empty();
-    }
 
     /**
      * Reports spinning threads that share a CPU. Such threads wait milliseconds for a scheduler time slice, so the row

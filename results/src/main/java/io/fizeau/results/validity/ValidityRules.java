@@ -49,7 +49,6 @@ final class ValidityRules {
             exceptJars(LinkRules::findings),
             exceptJars(OpenLoopRules::findings),
             HostRules::spinningThreads,
-            HostRules::noise,
             ValidityRules::checkTimeSlicing,
             ValidityRules::checkWarmUp,
             ValidityRules::checkFallbacks);

@@ -99,6 +99,25 @@ class StallRuleTest {
                 .containsExactly(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.15, 0.15, BETTER, PASSED", "0.75, 0.15, HOST_STALLS, UNDECIDED", "0.15, 0.75, HOST_STALLS, UNDECIDED"
+    })
+    void shouldNotCompareThroughputUnderCpuContention(
+            final double baselineStalledFraction,
+            final double stalledFraction,
+            final Verdict verdict,
+            final GateOutcome outcome) {
+        stream("tcp-nio", baselineStalledFraction, 1e6);
+        stream("uds", stalledFraction, 1.3e6);
+        final RunEvaluation evaluation = evaluate();
+
+        assertThat(evaluation.comparisons())
+                .filteredOn(MetricComparison::isRequired)
+                .extracting(MetricComparison::verdict)
+                .containsOnly(verdict);
+        assertThat(evaluation.gate().outcome()).isEqualTo(outcome);
+    }
+
     @Test
     void shouldLeaveTheGateUndecidedAndNotAskForMoreRounds() {
         openLoop("tcp-nio", 0.02, 5_000, 500);
@@ -134,6 +153,18 @@ class StallRuleTest {
     private boolean isUncertain(final String percentileName) {
         final Row row = RunReader.read(builder.write()).rows().get(0);
         return Percentile.of(row, percentileName).isUncertain(row.forks().get(0));
+    }
+
+    private void stream(final String transport, final double stalledFraction, final double rate) {
+        builder.transport(transport, "spinning");
+        for (int round = 0; round < Verdict.MIN_ROUNDS; round++) {
+            builder.customMetrics(
+                    round,
+                    "ThroughputBenchmark.oneWay",
+                    Map.of("transport", transport, "messageBytes", "32", "sends", "batched"),
+                    rate + 1_000 * round,
+                    Map.of(StallMetrics.FRACTION, stalledFraction));
+        }
     }
 
     private void openLoop(

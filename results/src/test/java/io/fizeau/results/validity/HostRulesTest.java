@@ -3,16 +3,12 @@ package io.fizeau.results.validity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class HostRulesTest {
     @TempDir
@@ -23,18 +19,6 @@ class HostRulesTest {
     @BeforeEach
     void setUp() {
         builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0.15, false", "0.75, true"})
-    void shouldWarnIfThroughputWasMeasuredUnderCpuContention(final double stalledFraction, final boolean warns) {
-        builder.customMetrics(
-                0,
-                "ThroughputBenchmark.oneWay",
-                Map.of("transport", "tcp-nio", "messageBytes", "32", "sends", "batched"),
-                1e6,
-                Map.of(StallMetrics.FRACTION, stalledFraction));
-        assertThat(firstRowValidity().has(FindingKind.HOST_NOISE)).isEqualTo(warns);
     }
 
     @Test
