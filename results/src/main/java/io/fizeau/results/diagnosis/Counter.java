@@ -82,7 +82,7 @@ public enum Counter {
     TAIL_LATENCY(Metrics.P99),
     /** The median time for which a message waited for the load generator. */
     SCHEDULE_LAG(Metrics.percentile("scheduleLag:p50")),
-    /** The median time from the acceptance of a message of an open loop to its response. */
+    /** The median time from the acceptance of a message to its response, in an open loop or a window of requests. */
     FLIGHT_TIME(Metrics.percentile("flight:p50")),
     /** The CPUs that the JIT compilers used. */
     JIT(Metrics.fraction(WarmUpMetrics.JIT)),

@@ -69,9 +69,11 @@ final class RequestRules {
                 latencyText(row));
     }
 
+    /** A queue also delays the median request. Rare slow requests, which the probe can miss, raise only the mean. */
     private static Optional<Diagnosis> queueAtServer(final Evidence row) {
+        final double loadedNs = Math.min(loadedLatencyNs(row), row.get(Counter.FLIGHT_TIME));
         return Diagnosis.when(
-                hasNoHiddenQueue(row) && row.sum(UNLOADED_LATENCY) <= MAX_UNQUEUED_SHARE * loadedLatencyNs(row),
+                hasNoHiddenQueue(row) && row.sum(UNLOADED_LATENCY) <= MAX_UNQUEUED_SHARE * loadedNs,
                 Bottleneck.SERVER,
                 row.get(UNLOADED_LATENCY) > 0 ? latencyText(row) : "the backlog grows; " + busyText(row));
     }

@@ -3,6 +3,7 @@ package io.fizeau.results.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +37,8 @@ class RequestRulesTest {
                         load == Load.CLOSED_LOOP ? 100e3 : Double.NaN,
                         Counter.MAX_IN_FLIGHT,
                         10.0,
+                        Counter.FLIGHT_TIME,
+                        1e6,
                         Counter.CLIENT_BUSY,
                         clientBusy,
                         Counter.PROCESS_CPU,
@@ -46,5 +49,26 @@ class RequestRulesTest {
                         1e3 * rttUs));
 
         assertThat(Diagnosis.of(evidence).bottleneck()).isEqualTo(expected);
+    }
+
+    /** One request in ten sleeps for 100 ms and the others for 2 ms, and the probe has seen none of the slow ones. */
+    @Test
+    void shouldNotTakeRareSlowRequestsForAQueue() {
+        Evidence evidence = new Evidence(
+                Load.SATURATING,
+                false,
+                Map.of(
+                        Counter.MESSAGE_INTERVAL,
+                        1.18e6,
+                        Counter.MAX_IN_FLIGHT,
+                        10.0,
+                        Counter.CLIENT_BUSY,
+                        0.02,
+                        Counter.FLIGHT_TIME,
+                        2e6,
+                        Counter.UNLOADED_LATENCY,
+                        2e6));
+
+        assertThat(Diagnosis.of(evidence).bottleneck()).isEqualTo(Bottleneck.UNKNOWN);
     }
 }

@@ -1,6 +1,8 @@
 package io.fizeau.bench.fork.load;
 
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
@@ -11,6 +13,7 @@ import org.openjdk.jmh.annotations.CompilerControl;
 public final class WindowedLoop extends LoadConnection {
     private final RequestWriter requests;
     private final int window;
+    private final LatencyRecorder flightTimes = LatencyRecorder.withoutEpisodes();
     private long sentCount; // written by the polling thread, as are the next two
     private long receivedCount;
     private long awaitedCount;
@@ -31,7 +34,7 @@ public final class WindowedLoop extends LoadConnection {
         awaitedCount += count;
         while (receivedCount < awaitedCount) {
             while (sentCount - receivedCount < window
-                    && connection.send(requests.write(sentCount, 0), 0, requests.requestBytes())
+                    && connection.send(requests.write(sentCount, System.nanoTime()), 0, requests.requestBytes())
                             == SendStatus.ACCEPTED) {
                 requests.onSent(sentCount++);
             }
@@ -49,6 +52,11 @@ public final class WindowedLoop extends LoadConnection {
         return receivedCount;
     }
 
+    /** Returns the recorder of the time from each send to its response. The caller drains or resets it. */
+    public LatencyRecorder flightTimes() {
+        return flightTimes;
+    }
+
     /** Blocks for one request, which is not counted. */
     public void ping() {
         controlChannel().ping(false);
@@ -57,6 +65,7 @@ public final class WindowedLoop extends LoadConnection {
     @Override
     protected Delivery onResponse(final DirectBuffer buffer, final int offset, final int length) {
         receivedCount++;
+        flightTimes.record(System.nanoTime() - BenchmarkFrame.intendedNs(buffer, offset));
         return Delivery.CONSUMED;
     }
 
