@@ -2,17 +2,21 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -108,6 +112,35 @@ class HttpRunIT {
             assertThat(fizeau.exitStatus()).isNotZero();
             assertThat(fizeau.out()).contains("instead of answering");
         }
+    }
+
+    /** The slow responses cause back pressure, after which the client probes the unloaded latency. */
+    @Test
+    @Tag("ci")
+    void shouldNotExceedTheOfferedRateOverAWholeFork() throws Exception {
+        List<Long> arrivalsNs = new CopyOnWriteArrayList<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            arrivalsNs.add(System.nanoTime());
+            if (arrivalsNs.size() % 10 == 0) {
+                LockSupport.parkNanos(Duration.ofMillis(30).toNanos());
+            }
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        server.start();
+        try (FizeauProcess fizeau = run("--url http://127.0.0.1:"
+                + server.getAddress().getPort() + " --suites openloop --rates 100 --connections 1 --rounds 1")) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+        } finally {
+            server.stop(0);
+        }
+        // The iterations have only 30 requests, so these are probes.
+        int count = 40;
+        assertThat(arrivalsNs).hasSizeGreaterThan(2 * count);
+        int last = arrivalsNs.size() - 1;
+        assertThat(count * 1e9 / (arrivalsNs.get(last) - arrivalsNs.get(last - count)))
+                .isLessThan(110);
     }
 
     @Test

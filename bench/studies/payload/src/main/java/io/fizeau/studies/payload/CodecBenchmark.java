@@ -25,6 +25,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.IterationParams;
 
 /**
  * Measures the cost of encoding and decoding a message, compared with the cost of transporting it.
@@ -79,9 +80,9 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     }
 
     @Override
-    public void beginIteration() {
+    public void beginIteration(final IterationParams iteration) {
         loop.setPayload(encodingPayload);
-        super.beginIteration();
+        super.beginIteration(iteration);
     }
 
     @Override
