@@ -113,7 +113,8 @@ public record SlicePlan(
                 : Optional.empty();
     }
 
-    private static Optional<ConfiguredTransport> transport(
+    /** Returns the transport of a row, if it has one. */
+    static Optional<ConfiguredTransport> transport(
             final PlannedRow row, final Function<PlannedRow, Transports> registries) {
         return Optional.ofNullable(row.params().get(Params.TRANSPORT)).map(registries.apply(row)::resolve);
     }

@@ -56,6 +56,9 @@ public final class SuitePlanner implements RowCatalog {
      */
     private static final Duration SLICED_WARM_UP_ESTIMATE = Duration.ofSeconds(3);
 
+    /** The additional time that C2 needs for the code of an HTTP client. */
+    private static final Duration HTTP_CLIENT_WARM_UP_ESTIMATE = Duration.ofSeconds(5);
+
     /** The time up to which a fork is extended to cover a whole trace. */
     private static final Duration MAX_DEFAULT_REPLAY_TIME = Duration.ofSeconds(30);
 
@@ -113,7 +116,7 @@ public final class SuitePlanner implements RowCatalog {
                 scenarios,
                 rows.stream().mapToInt(PlannedRow::rounds).max().orElseThrow(),
                 experiment.get(SEED),
-                meanForkTime(rows, jmh, slices),
+                meanForkTime(rows, jmh, slices, registry),
                 slices.slicedRows().keySet(),
                 slices.withManagedProcess(registry),
                 slices.exclusionReasons());
@@ -319,14 +322,23 @@ public final class SuitePlanner implements RowCatalog {
     }
 
     private static Duration meanForkTime(
-            final List<PlannedRow> rows, final Function<PlannedRow, JmhArguments> jmh, final SlicePlan slices) {
+            final List<PlannedRow> rows,
+            final Function<PlannedRow, JmhArguments> jmh,
+            final SlicePlan slices,
+            final Function<PlannedRow, Transports> registry) {
         Duration duration = Duration.ZERO;
         for (final PlannedRow row : rows) {
             final Slicing slicing = slices.slicedRows().get(row);
             final Duration forkTime = slicing == null
                     ? iterationTime(row, jmh.apply(row)).plus(unslicedOverhead(row, jmh.apply(row)))
                     : slicedTime(row, jmh.apply(row), slicing);
-            duration = duration.plus(forkTime.plus(FORK_OVERHEAD).multipliedBy(row.rounds()));
+            final boolean warmsUpHttpClient = !jmh.apply(row).warmUpLimit().isZero()
+                    && SlicePlan.transport(row, registry)
+                            .filter(ConfiguredTransport::hasFixedRequest)
+                            .isPresent();
+            duration = duration.plus(forkTime.plus(FORK_OVERHEAD)
+                    .plus(warmsUpHttpClient ? HTTP_CLIENT_WARM_UP_ESTIMATE : Duration.ZERO)
+                    .multipliedBy(row.rounds()));
         }
         return duration.dividedBy(rows.stream().mapToLong(PlannedRow::rounds).sum());
     }

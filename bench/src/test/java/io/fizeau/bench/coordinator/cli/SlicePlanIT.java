@@ -26,6 +26,7 @@ class SlicePlanIT {
                 "--transports tcp-nio --suites roundtrip      | not sliced (nothing to compare)",
                 "--against self --suites TinyBenchmark.sampled --transports inproc | not sliced (a plain JMH benchmark)",
                 "--baseline aeron-udp                         | Preset overview",
+                "--transports tcp-nio,aeron-udp?liveness=1s --suites roundtrip | not sliced (a transport cannot be suspended)",
                 "--seed 1                                     | time-sliced: roundtrip, throughput; not sliced (emulated link): recovery",
                 "--link udp-proxy                             | arq-selective recover"
             })
