@@ -9,6 +9,7 @@ import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -117,9 +118,9 @@ class HttpRunIT {
     /** The slow responses cause back pressure, after which the client probes the unloaded latency. */
     @Test
     @Tag("ci")
-    void shouldNotExceedTheOfferedRateOverAWholeFork() throws Exception {
+    void shouldProbeWithinTheOfferedRate() throws Exception {
         List<Long> arrivalsNs = new CopyOnWriteArrayList<>();
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             arrivalsNs.add(System.nanoTime());
             if (arrivalsNs.size() % 10 == 0) {
