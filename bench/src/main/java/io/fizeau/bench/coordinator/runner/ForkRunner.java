@@ -299,11 +299,12 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                         .toArray(String[]::new))
                 .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
         row.params().forEach((name, value) -> options.param(name, value));
-        if (suite.equals(TransportSuites.ONE_WAY)) {
-            launch.pluginTransport(row)
-                    .filter(ConfiguredTransport::hasFixedRequest)
-                    .ifPresent(transport -> options.operationsPerInvocation(RequestTrial.window(transport)));
-        }
+        launch.pluginTransport(row).filter(ConfiguredTransport::hasFixedRequest).ifPresent(transport -> {
+            options.jvmArgsPrepend(BenchmarkJvm.COMPILE_CLIENT_EARLY.toArray(String[]::new));
+            if (suite.equals(TransportSuites.ONE_WAY)) {
+                options.operationsPerInvocation(RequestTrial.window(transport));
+            }
+        });
         return options;
     }
 
