@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Plans the rows of one benchmark for a transport that sends a fixed request, and rejects what would have no effect on them. Immutable. */
 record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
@@ -67,6 +68,11 @@ record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
                 benchmark.selection(CommonOptions.SENDS.name()).isPresent(),
                 "cannot be combined with -p sends: requests are not batched");
         if (transport.runningServer().isPresent()) {
+            URL.rejectIf(
+                    comparedOptions()
+                            .anyMatch(options -> HttpUrl.parse(options.getOrDefault(URL.name(), ""))
+                                    .isManaged()),
+                    "cannot compare a running server with one that Fizeau starts and pins: give a command to all, or to none");
             IMPAIR.rejectIf(
                     !request.impairments(benchmark).isEmpty()
                             || benchmark.linkUse().isRequired(),
@@ -79,20 +85,23 @@ record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
 
     /** Describes what the requests of all compared rows share. */
     private String label() {
-        final List<String> specs = request.variants().get(0).transport().isEmpty()
-                ? benchmark.values(Params.TRANSPORT)
-                : request.variants().stream().map(PlannedVariant::transport).toList();
-        final List<List<String>> descriptions = specs.stream()
-                .map(spec -> TransportSpec.parse(spec).transport().options())
-                .filter(options -> options.containsKey(URL.name()))
-                .map(this::describe)
-                .toList();
+        final List<List<String>> descriptions =
+                comparedOptions().map(this::describe).toList();
         final String label = descriptions.stream()
                 .limit(1)
                 .flatMap(List::stream)
                 .filter(part -> !part.isEmpty() && descriptions.stream().allMatch(other -> other.contains(part)))
                 .collect(Collectors.joining(", "));
         return label.isEmpty() ? "requests" : label.replaceFirst(", /", " /");
+    }
+
+    private Stream<Map<String, String>> comparedOptions() {
+        final List<String> specs = request.variants().get(0).transport().isEmpty()
+                ? benchmark.values(Params.TRANSPORT)
+                : request.variants().stream().map(PlannedVariant::transport).toList();
+        return specs.stream()
+                .map(spec -> TransportSpec.parse(spec).transport().options())
+                .filter(options -> options.containsKey(URL.name()));
     }
 
     private List<String> describe(final Map<String, String> options) {

@@ -211,7 +211,9 @@ public final class ControlChannel {
         }
         final long startNs = System.nanoTime();
         while (connection.flush() == SendStatus.BACK_PRESSURED) {
-            onNotAccepted(SendStatus.BACK_PRESSURED, startNs);
+            if (connection.poll(POLL_LIMIT) == 0) {
+                idle(startNs);
+            }
         }
         return new ServerProgress(0, 0, 0, 0);
     }

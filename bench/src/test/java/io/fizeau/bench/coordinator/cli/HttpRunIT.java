@@ -85,7 +85,7 @@ class HttpRunIT {
                                 .formatted(server.address()))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(ExitStatus.FAILED);
             assertThat(fizeau.out() + fizeau.err())
-                    .contains("REGRESSED", "requests failed: status 503")
+                    .contains("REGRESSED", "requests failed: status 503", "wait=select")
                     .doesNotContain("faster");
         }
     }
@@ -159,6 +159,16 @@ class HttpRunIT {
                 .contains("headers Accept Other, connections 4", "headers Other Accept:2, connections 8")
                 .doesNotContain("A/A", "three");
         assertThat(plan(file + " --header Key:four").plan()).contains("headers Accept Other Key,");
+    }
+
+    @Test
+    void shouldNotCompareARunningServerWithAManagedOne() throws IOException {
+        Path file = Files.writeString(home.resolve("servers.yaml"), """
+                variants:
+                  a: {url: 'http://127.0.0.1:1/'}
+                  b: {url: 'http://{host}:{port}/', command: 'server {port}'}
+                """);
+        assertThat(plan(file.toString()).error()).contains("give a command to all");
     }
 
     @Test
