@@ -17,6 +17,7 @@ public record JvmDescription(String version, String collector, List<String> opti
     private static final Pattern HARNESS_OPTION = Pattern.compile(
             "|--add-opens=java\\.base/jdk\\.internal\\.misc=ALL-UNNAMED|--enable-native-access=ALL-UNNAMED"
                     + "|-XX:\\+UseSerialGC|-Xm[sx]512m|-XX:CompileCommand=(quiet|.*_jmhTest::.*)|-Dfizeau\\..*"
+                    + "|-XX:(Tier4InvocationThreshold=500|Tier4MinInvocationThreshold=300|Tier3InvokeNotifyFreqLog=8)"
                     + "|-XX:(SharedArchiveFile|ArchiveClassesAtExit)=.*|-Xlog:cds=off");
 
     /** Reads the {@code jvm} or {@code server} entry of a manifest or a variant. */

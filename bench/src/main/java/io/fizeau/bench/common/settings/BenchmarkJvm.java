@@ -38,7 +38,7 @@ public final class BenchmarkJvm {
     public static final String COMPILE_STUBS_EARLY = "-XX:CompileCommand=CompileThresholdScaling,*_jmhTest::*,0.02";
 
     /**
-     * For the client of a user's server, which is not under test and gets only as many responses as that server gives. At 250
+     * For the client of a running server. It is not under test, and gets only as many responses as that server gives. At 250
      * per second, the default thresholds would keep it in profiled code for 20 s. Lowering C1's too would prolong
      * the warm-up with rarely used code.
      */

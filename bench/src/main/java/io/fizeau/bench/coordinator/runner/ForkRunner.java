@@ -300,7 +300,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
         row.params().forEach((name, value) -> options.param(name, value));
         launch.pluginTransport(row).filter(ConfiguredTransport::hasFixedRequest).ifPresent(transport -> {
-            options.jvmArgsPrepend(BenchmarkJvm.COMPILE_CLIENT_EARLY.toArray(String[]::new));
+            if (transport.runningServer().isPresent()) {
+                options.jvmArgsPrepend(BenchmarkJvm.COMPILE_CLIENT_EARLY.toArray(String[]::new));
+            }
             if (suite.equals(TransportSuites.ONE_WAY)) {
                 options.operationsPerInvocation(RequestTrial.window(transport));
             }

@@ -86,7 +86,7 @@ class HttpRunIT {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(ExitStatus.FAILED);
             assertThat(fizeau.out() + fizeau.err())
                     .contains("REGRESSED", "requests failed: status 503", "wait=select")
-                    .doesNotContain("faster");
+                    .doesNotContain("faster", "-XX:Tier4");
         }
     }
 
