@@ -37,7 +37,7 @@ final class RequestRules {
             LatencyRules::offeredRate,
             RequestRules::longerSide);
 
-    /** A server that wakes up for each request uses much of a CPU long before it is saturated. */
+    /** A thread that wakes up for each request uses much of a CPU long before it is saturated. */
     private static final double FULL_CPU = 0.9;
 
     /** A server that takes one request at a time has a half with two in flight. The unloaded latency is too uncertain for more. */
@@ -49,8 +49,9 @@ final class RequestRules {
     private RequestRules() {}
 
     private static Optional<Diagnosis> busyClient(final Evidence row) {
+        final boolean sleepsOften = Double.isNaN(serverCpus(row)) && row.get(Counter.WAKE_UPS) >= CommonRules.DOMINANT;
         return Diagnosis.when(
-                row.get(CLIENT_BUSY) >= (serverCpus(row) >= FULL_CPU ? FULL_CPU : CommonRules.SATURATED),
+                row.get(CLIENT_BUSY) >= (sleepsOften || serverCpus(row) >= FULL_CPU ? FULL_CPU : CommonRules.SATURATED),
                 Bottleneck.CLIENT,
                 busyText(row));
     }

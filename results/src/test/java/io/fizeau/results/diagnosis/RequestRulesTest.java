@@ -71,4 +71,27 @@ class RequestRulesTest {
 
         assertThat(Diagnosis.of(evidence).bottleneck()).isEqualTo(Bottleneck.UNKNOWN);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0.8, 0.9, SERVER", "0.8, 0.05, CLIENT", "0.95, 0.9, CLIENT"})
+    void shouldNotTakeTheWakeUpsOfABlockingClientForSaturation(double clientBusy, double wakeUps, Bottleneck expected) {
+        Evidence evidence = new Evidence(
+                Load.SATURATING,
+                false,
+                Map.of(
+                        Counter.MESSAGE_INTERVAL,
+                        25e3,
+                        Counter.MAX_IN_FLIGHT,
+                        32.0,
+                        Counter.CLIENT_BUSY,
+                        clientBusy,
+                        Counter.WAKE_UPS,
+                        wakeUps,
+                        Counter.FLIGHT_TIME,
+                        800e3,
+                        Counter.UNLOADED_LATENCY,
+                        60e3));
+
+        assertThat(Diagnosis.of(evidence).bottleneck()).isEqualTo(expected);
+    }
 }
