@@ -1,4 +1,5 @@
 # What does one subscriber behind a lossy path with 10 ms RTT do to the others?
+# The code is in bench/studies/scale.
 suites: fanout
 transports: [tcp-nio, 'aeron-udp?group=mdc', 'aeron-udp?group=multicast', 'aeron-udp?group=multicast&fc=max']
 rates: 1k
