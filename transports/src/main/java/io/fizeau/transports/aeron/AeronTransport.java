@@ -215,7 +215,7 @@ abstract class AeronTransport extends BaseTransport {
 
     /** The threading mode of an embedded media driver, with Aeron's names. */
     private enum DriverThreadingChoice {
-        /** Chosen by the transport and the CPU count. */
+        /** The transport's default, which is the same on every host. */
         AUTO,
         /** No threads. The thread that polls the node invokes the driver. */
         INVOKER,

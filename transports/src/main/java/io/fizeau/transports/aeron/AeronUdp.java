@@ -29,19 +29,9 @@ import java.util.Set;
 import org.agrona.BitUtil;
 
 /**
- * Aeron over UDP. Connections use unicast. By default, the embedded media driver runs in dedicated mode if there are enough CPUs, and
- * otherwise in invoker mode.
+ * Aeron over UDP. Connections use unicast. By default, the embedded media driver runs in invoker mode.
  */
 public final class AeronUdp extends AeronTransport {
-    /** In dedicated mode, the two drivers busy-spin on four threads, and the client and the server on two more. */
-    private static final int MIN_CPUS_FOR_DEDICATED = 8;
-
-    /**
-     * Whether the driver gets its own threads by default. This is decided once, because the JVM's CPU count follows the affinity of
-     * the calling thread, which may be pinned later.
-     */
-    private static final boolean HAS_CPUS_FOR_DRIVER =
-            Runtime.getRuntime().availableProcessors() >= MIN_CPUS_FOR_DEDICATED;
 
     /** The limit on a derived window. It bounds the log buffers, whose size is at least six times the window. */
     private static final int MAX_DERIVED_WINDOW_BYTES = 8 << 20;
@@ -194,7 +184,7 @@ public final class AeronUdp extends AeronTransport {
                         "term-length",
                         TERM_LENGTH),
                 Set.of("alias", "linger", "max-resend", "nak-delay", "pub-wnd", "sparse"));
-        final Settings sized = resolveWindow(resolveDriver(settings, defaultThreading()));
+        final Settings sized = resolveWindow(resolveDriver(settings, ThreadingMode.INVOKER));
         return resolveMtu(settings.isExplicit(WINDOW) ? sized : resolveStatusBytes(sized));
     }
 
@@ -264,7 +254,7 @@ public final class AeronUdp extends AeronTransport {
     AeronNodeConfig config(final Settings settings) {
         return nodeConfig(
                 settings,
-                defaultThreading(),
+                ThreadingMode.INVOKER,
                 settings.get(MTU),
                 settings.get(WINDOW),
                 settings.get(STATUS_BYTES),
@@ -360,10 +350,5 @@ public final class AeronUdp extends AeronTransport {
             }
             throw AeronMedium.unsupportedAddress(channel, ADDRESS_FORMS, null);
         }
-    }
-
-    /** Not a constant, so that a process that only lists this transport loads no class of Aeron. */
-    private static ThreadingMode defaultThreading() {
-        return HAS_CPUS_FOR_DRIVER ? ThreadingMode.DEDICATED : ThreadingMode.INVOKER;
     }
 }
