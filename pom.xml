@@ -274,7 +274,8 @@
       <dependency>
         <groupId>org.duckdb</groupId>
         <artifactId>duckdb_jdbc</artifactId>
-        <version>2.0.0.1</version>
+        <!-- Version 2 has no library for Intel Macs. -->
+        <version>1.5.6.0</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

@@ -147,7 +147,7 @@
                 </goals>
                 <configuration>
                   <includeArtifactIds>duckdb_jdbc</includeArtifactIds>
-                  <includes>libduckdb_java.so_linux_*,libduckdb_java.so_macos_*</includes>
+                  <includes>libduckdb_java.so_linux_*,libduckdb_java.so_osx_*</includes>
                   <outputDirectory>${project.build.directory}/duckdb</outputDirectory>
                   <markersDirectory>${project.build.directory}/duckdb-markers</markersDirectory>
                 </configuration>
@@ -177,7 +177,7 @@
         </os>
       </activation>
       <properties>
-        <duckdb.platform>macos_arm64</duckdb.platform>
+        <duckdb.platform>osx_universal</duckdb.platform>
       </properties>
     </profile>
     <profile>

@@ -66,6 +66,7 @@ final class DuckDb implements AutoCloseable {
                     + " of memory, or more disk space than is available: simplify it";
         }
         return String.valueOf(e.getMessage())
+                .replaceFirst("^.* closed pending query result\\s+Error: ", "")
                 .lines()
                 .map(String::strip)
                 .takeWhile(line -> !line.matches("LINE \\d+:.*"))
