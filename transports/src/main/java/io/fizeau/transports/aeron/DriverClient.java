@@ -13,6 +13,7 @@ import io.aeron.status.ChannelEndpointStatus;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.transports.socket.Errno;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -216,10 +217,10 @@ final class DriverClient {
         if (e instanceof StorageSpaceException || message.contains("insufficient usable storage")) {
             return errorHandler.insufficientSpace(e);
         }
-        if (message.contains("Address already in use")) {
+        if (Errno.EADDRINUSE.isIn(message)) {
             return new TransportException(RecoveryAction.RETRY, action + ": the port is taken", e);
         }
-        if (message.contains("Cannot assign requested address")) {
+        if (Errno.EADDRNOTAVAIL.isIn(message)) {
             return TransportException.badRequest(action + ": the address is not local to this host", e);
         }
         return new TransportException(

@@ -8,7 +8,6 @@ import io.fizeau.core.transport.NodeContext;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.SocketException;
-import java.util.Locale;
 
 /** Creates one-line, actionable exceptions for socket errors. Stateless. */
 public final class SocketErrors {
@@ -30,20 +29,18 @@ public final class SocketErrors {
     /** Returns the exception for a failed bind. */
     public static TransportException cannotListen(final HostPort address, final IOException cause) {
         final String message = String.valueOf(cause.getMessage());
-        final String lowerCaseMessage = message.toLowerCase(Locale.ROOT);
-        if (lowerCaseMessage.contains("already in use")) {
+
+        if (Errno.EADDRINUSE.isIn(message)) {
             return new TransportException(
                     RecoveryAction.RETRY,
                     "address " + address.text() + " is taken: choose another port, or port 0 for any free one",
                     cause);
         }
-        if (lowerCaseMessage.contains("permission denied")) {
+        if (Errno.EACCES.isIn(message)) {
             return TransportException.badRequest(
                     "address " + address.text() + " requires privileges: choose a port of 1024 or higher", cause);
         }
-        if (cause instanceof BindException
-                || lowerCaseMessage.contains("assign requested")
-                || cause instanceof SocketException) {
+        if (cause instanceof BindException || Errno.EADDRNOTAVAIL.isIn(message) || cause instanceof SocketException) {
             return TransportException.badRequest(
                     "address " + address.text() + " is not a local address (" + message
                             + "): listen on 127.0.0.1, 0.0.0.0, or an address of this host",
