@@ -116,7 +116,7 @@ def open_copies(notebooks, copies):
             shutil.copyfile(notebook, copies / notebook.name)
     module = "jupyterlab" if _is_installed("jupyterlab") else "notebook"
     if not _is_installed(module):
-        fail("the Jupyter web interface is not installed: apt install jupyter-notebook (or pip install notebook)")
+        fail("the Jupyter web interface is not installed: pip install notebook (Debian: jupyter-notebook)")
     print(f"notebooks: copies in {copies}; Ctrl-C stops Jupyter", file=sys.stderr)
     root = ["--allow-root"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []
     os.execv(sys.executable, [sys.executable, "-m", module, f"--notebook-dir={copies}", *root])

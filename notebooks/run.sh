@@ -20,7 +20,9 @@ for candidate in "${FIZEAU_PYTHON:-}" python3 /usr/bin/python3; do
 done
 case " $* " in *' --help '* | *' -h '*) [ -n "$python" ] || python=python3 ;; esac
 if [ -z "$python" ]; then
-    log "no Python interpreter has $MODULES: $APT_COMMAND (or pip install -r $HERE/requirements.txt)"
+    remedy="pip install -r $HERE/requirements.txt"
+    command -v apt >/dev/null && remedy="$APT_COMMAND (or $remedy)"
+    log "no Python interpreter has $MODULES: $remedy"
     exit 2
 fi
 

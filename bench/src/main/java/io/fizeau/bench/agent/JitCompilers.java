@@ -1,5 +1,6 @@
 package io.fizeau.bench.agent;
 
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -13,10 +14,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A monitor of HotSpot's compiler threads in one or more JVMs. On a host with two CPUs, a compilation preempts a
- * measuring thread. The threads are found in {@code /proc}; on other platforms they count as idle. Not thread-safe.
+ * measuring thread. The threads are found in {@code /proc}; other systems have {@link PortableCompilers}. Not thread-safe.
  */
 public final class JitCompilers implements AutoCloseable {
     /** Bounds the wait, so that a program that never stops compiling is still measured. */
@@ -33,12 +35,14 @@ public final class JitCompilers implements AutoCloseable {
     private final Set<String> knownThreadIds = new HashSet<>();
 
     private final List<CompilerThread> threads = new ArrayList<>();
+    private final @Nullable PortableCompilers portable;
 
     /** Watches the JVMs with these process ids, which may repeat. */
     public JitCompilers(final List<Long> pids) {
         for (final long pid : pids) {
             taskDirectories.add(Path.of("/proc", Long.toString(pid), "task"));
         }
+        portable = new File("/proc/self/task").list() == null ? new PortableCompilers(pids) : null;
     }
 
     /**
@@ -78,6 +82,9 @@ public final class JitCompilers implements AutoCloseable {
 
     /** Returns whether a compiler thread that {@link #cpuNs()} has found is running or runnable. Does not allocate. */
     public boolean isCompiling() {
+        if (portable != null) {
+            return portable.isCompiling();
+        }
         for (int i = 0; i < threads.size(); i++) {
             // The state follows the thread's name, which is in parentheses.
             final int length = reread(threads.get(i).stat);
@@ -100,18 +107,21 @@ public final class JitCompilers implements AutoCloseable {
 
     /** Returns whether {@link #cpuNs()} has found a compiler thread. */
     public boolean isObservable() {
-        return !threads.isEmpty();
+        return portable != null ? portable.isObservable() : !threads.isEmpty();
     }
 
     /** Returns whether {@link #cpuNs()} has found a thread of the optimising compiler. */
     public boolean hasC2() {
-        return threads.stream().anyMatch(thread -> thread.name.startsWith("C2"));
+        return portable != null ? portable.hasC2() : threads.stream().anyMatch(thread -> thread.name.startsWith("C2"));
     }
 
     /**
      * Finds new compiler threads, and returns the total CPU time of all compiler threads. The result never decreases.
      */
     public long cpuNs() {
+        if (portable != null) {
+            return portable.totalNs();
+        }
         taskDirectories.forEach(this::discoverThreads);
         return knownCpuNs();
     }
@@ -121,6 +131,9 @@ public final class JitCompilers implements AutoCloseable {
      * compiler.
      */
     public long knownCpuNs() {
+        if (portable != null) {
+            return portable.ownCpuNs();
+        }
         long sumNs = 0;
         for (int i = 0; i < threads.size(); i++) {
             final CompilerThread thread = threads.get(i);

@@ -26,6 +26,12 @@ public final class WarmUpMonitor implements InternalProfiler {
     /** The setting with the limit of an adaptive warm-up, in milliseconds. Without it, all of JMH's warm-up iterations run. */
     public static final String LIMIT_MS = "warmUpLimitMs";
 
+    /** The setting with the file that {@link CpuThrottling} reads. */
+    public static final String QUOTA_STAT_FILE = "quotaStatFile";
+
+    /** The key of {@link CpuThrottling#fraction()} during the measurement. */
+    public static final String THROTTLED = "throttled";
+
     /** The key of the number of warm-up iterations that ran. */
     public static final String ITERATIONS = "iterations";
 
@@ -38,7 +44,7 @@ public final class WarmUpMonitor implements InternalProfiler {
     /** The key of the factor by which the rate rose during the measurement; NaN if it was too short to tell. */
     public static final String DRIFT = "drift";
 
-    /** The key of the fork's highest resident memory, in bytes; 0 if unknown. */
+    /** The key of the fork's highest resident memory, in bytes; empty if unknown. */
     public static final String RESIDENT_BYTES = "residentBytes";
 
     /** The key of the time that an invocation of the slowest method takes with its fixtures, in nanoseconds. */
@@ -54,6 +60,7 @@ public final class WarmUpMonitor implements InternalProfiler {
 
     private final Path directory;
     private final long limitNs;
+    private final CpuThrottling throttling;
     private final JitCompilers compilers =
             new JitCompilers(List.of(ProcessHandle.current().pid()));
     private final SteadyState warmUp = SteadyState.ofGrowingHeap();
@@ -73,8 +80,9 @@ public final class WarmUpMonitor implements InternalProfiler {
     /** Creates the monitor of the fork with the given directory. Called by JMH. */
     public WarmUpMonitor(final String directory) throws IOException {
         this.directory = Path.of(directory);
-        this.limitNs = TimeUnit.MILLISECONDS.toNanos(
-                Long.parseLong(ForkFile.SETTINGS.read(this.directory).getProperty(LIMIT_MS, "0")));
+        final Properties settings = ForkFile.SETTINGS.read(this.directory);
+        this.limitNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(settings.getProperty(LIMIT_MS, "0")));
+        this.throttling = new CpuThrottling(settings.getProperty(QUOTA_STAT_FILE, ""));
     }
 
     @Override
@@ -84,6 +92,9 @@ public final class WarmUpMonitor implements InternalProfiler {
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
+        if (iteration.getType() == IterationType.MEASUREMENT && measuredCount == 0) {
+            throttling.resume();
+        }
         startNs = System.nanoTime();
     }
 
@@ -170,9 +181,12 @@ public final class WarmUpMonitor implements InternalProfiler {
         final Properties values = new Properties();
         values.setProperty(ITERATIONS, Integer.toString(warmUpCount));
         values.setProperty(TIMED_OUT, limitNs > 0 && !warmUp.isSettled() ? "1" : "0");
-        values.setProperty(JIT, Double.toString((double) readTransientNs() / measuredNs));
+        values.setProperty(
+                JIT, Double.toString(compilers.isObservable() ? (double) readTransientNs() / measuredNs : Double.NaN));
+        throttling.pause();
+        values.setProperty(THROTTLED, Double.toString(throttling.fraction()));
         values.setProperty(DRIFT, Double.toString(measurement.drift()));
-        values.setProperty(RESIDENT_BYTES, Long.toString(peakResidentBytes));
+        values.setProperty(RESIDENT_BYTES, peakResidentBytes > 0 ? Long.toString(peakResidentBytes) : "");
         values.setProperty(INVOCATION_NS, Long.toString(invocationNs));
         try (compilers) {
             ForkFile.WARM_UP.write(directory, values);

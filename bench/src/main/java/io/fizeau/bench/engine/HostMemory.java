@@ -1,34 +1,22 @@
 package io.fizeau.bench.engine;
 
+import io.fizeau.core.host.Cgroups;
 import io.fizeau.core.host.HostFiles;
-import java.nio.file.Path;
 import java.util.List;
 
 /** The memory that new processes can use, within the limits of the host and of this process's cgroups. Immutable. */
 public record HostMemory(HostFiles files) {
-    private static final String CGROUP_ROOT = "/sys/fs/cgroup";
+
     private static final int KIB = 1024;
 
     /** Returns the available bytes, or {@link Long#MAX_VALUE} if the platform does not report them. */
     public long availableBytes() {
         final long hostKib = parseLeadingNumber(files.readField("/proc/meminfo", "MemAvailable"));
         long availableBytes = hostKib < 0 ? Long.MAX_VALUE : hostKib * KIB;
-        for (final String line : files.readText("/proc/self/cgroup").lines().toList()) {
-            final String[] fields = line.split(":", 3);
-            if (fields.length < 3 || !(fields[1].isEmpty() || fields[1].equals("memory"))) {
-                continue;
-            }
-            for (Path cgroup = Path.of(fields[2]); cgroup != null; cgroup = cgroup.getParent()) {
-                availableBytes = Math.min(
-                        availableBytes,
-                        fields[1].isEmpty()
-                                ? freeBytes(CGROUP_ROOT + cgroup, "max", "current", "inactive_file")
-                                : freeBytes(
-                                        CGROUP_ROOT + "/memory" + cgroup,
-                                        "limit_in_bytes",
-                                        "usage_in_bytes",
-                                        "total_inactive_file"));
-            }
+        for (final String cgroup : new Cgroups(files).directories("memory")) {
+            availableBytes = Math.min(availableBytes, freeBytes(cgroup, "max", "current", "inactive_file"));
+            availableBytes = Math.min(
+                    availableBytes, freeBytes(cgroup, "limit_in_bytes", "usage_in_bytes", "total_inactive_file"));
         }
         return availableBytes;
     }

@@ -1,8 +1,11 @@
 package io.fizeau.bench.jmh;
 
+import io.fizeau.bench.agent.CpuThrottling;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.server.BenchmarkServer;
+import io.fizeau.core.host.Cgroups;
+import io.fizeau.results.metric.StallMetrics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -19,13 +22,17 @@ import org.openjdk.jmh.runner.IterationType;
 /**
  * A JMH profiler that reports the {@link JvmPauses} of the measurement as the secondary results {@code client:gc.count},
  * {@code client:gc.time} and {@code client:safepoint.time}. A server process has the same results with the prefix
- * {@code server:}. Unlike JMH's GC profiler, it also works in a time-sliced fork. Thread-safe.
+ * {@code server:}. Unlike JMH's GC profiler, it also works in a time-sliced fork. Under a CPU quota, it also reports
+ * {@link StallMetrics#THROTTLED}. Thread-safe.
  *
  * <p>Specify {@code -prof io.fizeau.bench.jmh.PauseProfiler} before {@code -prof gc}; otherwise this profiler's
  * allocation at the iteration boundaries is attributed to the benchmark.
  */
 public final class PauseProfiler implements InternalProfiler {
+    private static final String QUOTA_STAT_FILE = Cgroups.ofThisProcess().quotaStatFile();
+
     // Guarded by this class.
+    private static CpuThrottling throttling = new CpuThrottling(QUOTA_STAT_FILE);
     private static boolean isActive;
     private static @Nullable JvmPauses clientStart;
     private static Optional<JvmPauses> serverStart = Optional.empty();
@@ -37,8 +44,14 @@ public final class PauseProfiler implements InternalProfiler {
     public static synchronized void startTiming(final BenchmarkServer server) {
         if (isActive) {
             serverStart = server.pauses();
-            clientStart = JvmPauses.read();
+            startClient();
         }
+    }
+
+    private static void startClient() {
+        throttling = new CpuThrottling(QUOTA_STAT_FILE);
+        throttling.resume();
+        clientStart = JvmPauses.read();
     }
 
     /** Marks the end of a benchmark's timed section. Does nothing without the profiler. May block. */
@@ -84,7 +97,10 @@ public final class PauseProfiler implements InternalProfiler {
         serverStart = Optional.empty();
         serverPauses = Optional.empty();
         // A sliced fork has yet to wait for its turn, and calls startTiming afterwards.
-        clientStart = SliceSettings.ofThisProcess().isPresent() ? null : JvmPauses.read();
+        clientStart = null;
+        if (SliceSettings.ofThisProcess().isEmpty()) {
+            startClient();
+        }
     }
 
     private static synchronized List<Result<?>> endInterval() {
@@ -92,6 +108,11 @@ public final class PauseProfiler implements InternalProfiler {
         final List<Result<?>> results = new ArrayList<>();
         if (clientStart != null) {
             addResults(results, "client:", JvmPauses.read().since(clientStart));
+            throttling.pause();
+            if (!Double.isNaN(throttling.fraction())) {
+                results.add(new IntervalResult(
+                        StallMetrics.THROTTLED, throttling.fraction(), "fraction", AggregationPolicy.AVG));
+            }
         }
         serverPauses.ifPresent(pauses -> addResults(results, "server:", pauses));
         return results;

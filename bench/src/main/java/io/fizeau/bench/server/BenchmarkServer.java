@@ -40,8 +40,8 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
         return OptionalLong.empty();
     }
 
-    /** Returns the CPU time so far of the processes that a server on another host has started; otherwise 0. May block. */
-    default long remoteChildCpuNs() {
+    /** Returns the CPU time so far of the processes that a server on another host has started, or NaN if it is unknown; 0 for any other server. May block. */
+    default double remoteChildCpuNs() {
         return 0;
     }
 

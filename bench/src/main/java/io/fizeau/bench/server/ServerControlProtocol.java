@@ -96,7 +96,7 @@ public final class ServerControlProtocol {
             case STATS -> server.statistics().map(ServerStatistics::format).orElse("");
             case PAUSES -> JvmPauses.read().format();
             case CHILD_CPU ->
-                Long.toString(
+                Double.toString(
                         ChildProcessCpu.scan(OptionalLong.empty(), List.of()).totalNs());
             case NOTES -> JsonLine.format(server.notes());
             case MANIFEST -> JsonLine.format(JvmManifest.read());

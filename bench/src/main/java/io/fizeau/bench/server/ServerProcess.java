@@ -134,10 +134,12 @@ public final class ServerProcess implements BenchmarkServer {
     }
 
     @Override
-    public synchronized long remoteChildCpuNs() {
+    public synchronized double remoteChildCpuNs() {
         return isLocal
                 ? 0
-                : request(ServerControlProtocol.CHILD_CPU).map(Long::parseLong).orElse(0L);
+                : request(ServerControlProtocol.CHILD_CPU)
+                        .map(Double::parseDouble)
+                        .orElse(Double.NaN);
     }
 
     @Override

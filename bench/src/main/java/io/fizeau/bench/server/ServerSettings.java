@@ -2,6 +2,7 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.common.pin.DriverCpus;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.IdleMode;
@@ -50,7 +51,10 @@ public record ServerSettings(
      */
     public static ServerSettings forMeasurement(
             final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idleMode) {
-        return new ServerSettings(cpu, allowedCpus, allowedCpus.size() >= SPINNING_THREADS ? idleMode : IdleMode.YIELD);
+        return new ServerSettings(
+                cpu,
+                allowedCpus,
+                CpuTopology.ofThisHost().cpuCount(allowedCpus) >= SPINNING_THREADS ? idleMode : IdleMode.YIELD);
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.common.host.ClockPrecision;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.suite.baseline.BaselineTrial;
@@ -9,13 +8,11 @@ import io.fizeau.bench.suite.baseline.RoundTripClient;
 import io.fizeau.bench.suite.baseline.SpiClients;
 import io.fizeau.bench.suite.baseline.ThroughputClient;
 import io.fizeau.core.settings.SendMode;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
-import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
@@ -37,41 +34,6 @@ import org.openjdk.jmh.annotations.TearDown;
  */
 public class BaselineBenchmark extends BaseBenchmark {
     private static final int BATCH_SIZE = 1_000;
-
-    /** A histogram of the deltas between consecutive clock readings. */
-    @State(Scope.Thread)
-    @AuxCounters(AuxCounters.Type.OPERATIONS)
-    public static class ClockTickCounters {
-        /** Longer deltas are interruptions and do not reflect the clock's resolution. */
-        private static final int MAX_DELTA_NS = 10_000;
-
-        private final int[] deltaCounts = new int[MAX_DELTA_NS];
-        private long startNs;
-        private long lastNs;
-
-        /** Resets the histogram. */
-        @Setup(Level.Iteration)
-        public void reset() {
-            Arrays.fill(deltaCounts, 0);
-            startNs = System.nanoTime();
-            lastNs = startNs;
-        }
-
-        /** Returns the number of clock ticks in this iteration. JMH divides the iteration time by it. */
-        public long tick() {
-            return Math.round((lastNs - startNs) / Math.max(1, ClockPrecision.estimateTickNs(deltaCounts)));
-        }
-
-        private long read() {
-            final long nowNs = System.nanoTime();
-            final long deltaNs = nowNs - lastNs;
-            if (deltaNs > 0 && deltaNs < MAX_DELTA_NS) {
-                deltaCounts[(int) deltaNs]++;
-            }
-            lastNs = nowNs;
-            return nowNs;
-        }
-    }
 
     /** The client and server, which subclasses open. It has no fixtures at {@code Level.Iteration}, which would prevent time slices. */
     @State(Scope.Thread)
@@ -169,17 +131,6 @@ public class BaselineBenchmark extends BaseBenchmark {
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
     public long clockCost() {
         return System.nanoTime();
-    }
-
-    /**
-     * Measures the clock's resolution, reported as the secondary result {@code tick}. The score is the cost of a
-     * reading, including the histogram update.
-     */
-    @Benchmark
-    @BenchmarkMode(Mode.AverageTime)
-    @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    public long clockTick(final ClockTickCounters counters) {
-        return counters.read();
     }
 
     /** Measures the round-trip time of a hand-written loop. Returns the sequence number. */

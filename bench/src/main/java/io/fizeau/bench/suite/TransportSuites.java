@@ -173,7 +173,6 @@ public final class TransportSuites implements SuiteProvider {
                 OPEN_LOOP,
                 ONE_WAY,
                 handWritten("clockCost", "Clock cost", Metrics.TIME),
-                handWritten("clockTick", "Clock tick", Metrics.TIME),
                 handWritten("closed", "Hand-written round trip", Metrics.P50, Metrics.P99),
                 handWritten("closedBatch", "Hand-written batched round trips", Metrics.TIME),
                 handWritten("oneWay", "Hand-written throughput", Metrics.THROUGHPUT),

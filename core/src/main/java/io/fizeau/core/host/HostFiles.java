@@ -108,6 +108,11 @@ public final class HostFiles {
         return matcher.find() ? matcher.group(1).strip() : UNAVAILABLE + path + " has no line '" + name + "'";
     }
 
+    /** Returns whether the files are those of a container of Docker, Podman or Kubernetes. */
+    public boolean isContainer() {
+        return exists("/.dockerenv") || exists("/run/.containerenv") || exists("/run/secrets/kubernetes.io");
+    }
+
     /** Returns whether the absolute path exists and is visible to this user. */
     public boolean exists(final String path) {
         return Files.exists(resolve(path));

@@ -6,6 +6,7 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
+import io.fizeau.core.settings.BufferGrant;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.RequestOptions;
@@ -97,7 +98,15 @@ public final class ConfiguredTransport {
     public EffectiveSettings effectiveSettings() {
         final List<EffectiveSettings> stack = effectiveStack();
         final EffectiveSettings outermost = stack.get(layers.size());
-        final List<String> fallbacks = new ArrayList<>(StandardOptions.cappedBuffers(transport.options(), settings));
+        final List<String> fallbacks = new ArrayList<>();
+        StandardOptions.bufferGrants(
+                        transport.options().stream()
+                                .filter(settings::isExplicit)
+                                .toList(),
+                        settings)
+                .stream()
+                .filter(BufferGrant::isCapped)
+                .forEach(grant -> fallbacks.add(grant.text() + ": " + grant.remedy()));
         stack.stream()
                 .map(EffectiveSettings::fallback)
                 .filter(fallback -> !fallback.isEmpty())

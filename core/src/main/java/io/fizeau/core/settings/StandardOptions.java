@@ -1,6 +1,6 @@
 package io.fizeau.core.settings;
 
-import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.SocketBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +24,8 @@ public final class StandardOptions {
     private static final int MAX_SOCKET_BUFFER_BYTES = 1 << 30;
 
     private static final String SEND_BUFFER = "sendBuffer";
-    private static final String SEND_BUFFER_LIMIT = "net.core.wmem_max";
+
     private static final String RECEIVE_BUFFER = "receiveBuffer";
-    private static final String RECEIVE_BUFFER_LIMIT = "net.core.rmem_max";
 
     private StandardOptions() {}
 
@@ -54,12 +53,12 @@ public final class StandardOptions {
 
     /** Returns the option {@code sendBuffer}: SO_SNDBUF in bytes, where 0 selects the system default. */
     public static Option<Integer> sendBuffer(final int defaultBytes) {
-        return socketBuffer(SEND_BUFFER, defaultBytes, "SO_SNDBUF", SEND_BUFFER_LIMIT);
+        return socketBuffer(SEND_BUFFER, defaultBytes, "SO_SNDBUF", SocketBuffer.SEND.linuxLimit());
     }
 
     /** Returns the option {@code receiveBuffer}: SO_RCVBUF in bytes, where 0 selects the system default. */
     public static Option<Integer> receiveBuffer(final int defaultBytes) {
-        return socketBuffer(RECEIVE_BUFFER, defaultBytes, "SO_RCVBUF", RECEIVE_BUFFER_LIMIT)
+        return socketBuffer(RECEIVE_BUFFER, defaultBytes, "SO_RCVBUF", SocketBuffer.RECEIVE.linuxLimit())
                 .relieving(Relief.SOCKET_DROPS);
     }
 
@@ -68,21 +67,18 @@ public final class StandardOptions {
         return Option.integer("backlog", defaultValue, 1, 65_535, "listen backlog; capped by net.core.somaxconn");
     }
 
-    /** Describes each socket buffer that the settings request, and that this host's kernel would silently reduce. */
-    public static List<String> cappedBuffers(final List<Option<?>> options, final Settings settings) {
-        final Map<String, String> sysctls =
-                Map.of(SEND_BUFFER, SEND_BUFFER_LIMIT, RECEIVE_BUFFER, RECEIVE_BUFFER_LIMIT);
-        final List<String> descriptions = new ArrayList<>();
+    /** Returns what this host grants for each of the options that requests a socket buffer. Opens a socket for each. */
+    public static List<BufferGrant> bufferGrants(final List<Option<?>> options, final Settings settings) {
+        final Map<String, SocketBuffer> buffers =
+                Map.of(SEND_BUFFER, SocketBuffer.SEND, RECEIVE_BUFFER, SocketBuffer.RECEIVE);
+        final List<BufferGrant> grants = new ArrayList<>();
         for (final Option<?> option : options) {
-            final String sysctl = sysctls.get(option.name());
-            if (sysctl != null && settings.isExplicit(option) && settings.get(option) instanceof Integer bytes) {
-                final String limit = HostFiles.ofThisHost().readText("/proc/sys/" + sysctl.replace('.', '/'));
-                if (HostFiles.isAvailable(limit) && bytes > Long.parseLong(limit)) {
-                    descriptions.add(option.name() + '=' + limit + " instead of " + bytes + ", because of " + sysctl);
-                }
+            final SocketBuffer buffer = buffers.get(option.name());
+            if (buffer != null && settings.get(option) instanceof Integer bytes && bytes > 0) {
+                grants.add(new BufferGrant(option.name(), bytes, buffer.grantedBytes(bytes)));
             }
         }
-        return descriptions;
+        return grants;
     }
 
     private static Option<Integer> socketBuffer(

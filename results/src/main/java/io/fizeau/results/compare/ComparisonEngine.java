@@ -128,6 +128,10 @@ final class ComparisonEngine {
             verdict = baseline.value.isPresent() ? Verdict.MISSING : Verdict.NO_BASELINE;
         } else if (baseline.value.isPresent() && (isDescriptive || !isAveraged)) {
             verdict = Verdict.NOT_TESTED;
+        } else if (!isSameTransport(pairing) && isBufferCapped(pairing.candidate())) {
+            verdict = Verdict.BUFFER_CAPPED;
+        } else if (!isSameTransport(pairing) && isBufferCapped(pairing.baseline())) {
+            verdict = Verdict.CAPPED_BASELINE;
         } else if (hasRatio && metric.kind() == MetricKind.TAIL && isSlicedUnequally(pairing, baseline, candidate)) {
             verdict = Verdict.SLICED_TAIL;
         } else {
@@ -158,12 +162,18 @@ final class ComparisonEngine {
     /** Returns whether slice boundaries may delay the sides differently: one is not sliced, or their transports differ. */
     private static boolean isSlicedUnequally(
             final RowPairing pairing, final SideValues baseline, final SideValues candidate) {
-        final boolean isSameTransport = TransportParameter.client(
-                        pairing.baselineKey().transport())
-                .equals(TransportParameter.client(pairing.key().transport()));
-        return isSameTransport
+        return isSameTransport(pairing)
                 ? baseline.isSliced() != candidate.isSliced()
                 : baseline.isSliced() || candidate.isSliced();
+    }
+
+    private static boolean isBufferCapped(final List<RunRow> runs) {
+        return runs.stream().anyMatch(run -> run.validity().has(FindingKind.BUFFER_CAPPED));
+    }
+
+    private static boolean isSameTransport(final RowPairing pairing) {
+        return TransportParameter.client(pairing.baselineKey().transport())
+                .equals(TransportParameter.client(pairing.key().transport()));
     }
 
     private Verdict preTestVerdict(final SideValues baseline, final SideValues candidate, final RatioEstimate ratio) {
@@ -248,24 +258,28 @@ final class ComparisonEngine {
         return RatioEstimate.geometricMean(ComparisonSamples.toArray(values));
     }
 
-    private static List<String> notes(final RowPairing pairing, final SideValues baseline, final SideValues candidate) {
-        final boolean batchesDiffer = !baseline.forks.isEmpty()
-                && !candidate.forks.isEmpty()
-                && !baseline.batchSizes().equals(candidate.batchSizes());
+    private List<String> notes(final RowPairing pairing, final SideValues baseline, final SideValues candidate) {
         return Stream.of(
                         Stream.of(pairing.warning()),
                         invalidReasons("baseline", pairing.baseline()),
                         invalidReasons("candidate", pairing.candidate()),
-                        Stream.of(
-                                batchesDiffer
-                                        ? "the batch sizes differ: " + baseline.batchSizes() + " in the baseline, "
-                                                + candidate.batchSizes() + " in the candidate"
-                                        : ""),
+                        difference("batch sizes", baseline.batchSizes(), candidate.batchSizes()),
+                        // The harness chooses them by the host's CPUs, which are the same within a run.
+                        isPaired()
+                                ? Stream.<String>empty()
+                                : difference("wait strategies", baseline.waitStrategies(), candidate.waitStrategies()),
                         baseline.warnings().map("baseline: "::concat),
                         candidate.warnings().map("candidate: "::concat))
                 .flatMap(notes -> notes)
                 .filter(note -> !note.isEmpty())
                 .toList();
+    }
+
+    private static Stream<String> difference(final String subject, final String baseline, final String candidate) {
+        return baseline.isEmpty() || candidate.isEmpty() || baseline.equals(candidate)
+                ? Stream.empty()
+                : Stream.of("the " + subject + " differ: " + baseline + " in the baseline, " + candidate
+                        + " in the candidate");
     }
 
     private static Stream<String> invalidReasons(final String side, final List<RunRow> runs) {
@@ -370,6 +384,17 @@ final class ComparisonEngine {
                     .distinct()
                     .sorted()
                     .collect(Collectors.joining(" and "));
+        }
+
+        String waitStrategies() {
+            return Stream.of("client", "server")
+                    .flatMap(side -> forks.stream()
+                            .map(fork -> fork.note(side + "Waits"))
+                            .filter(wait -> !wait.isEmpty())
+                            .map(wait -> side + '=' + wait))
+                    .distinct()
+                    .sorted()
+                    .collect(Collectors.joining(" "));
         }
 
         Stream<String> warnings() {

@@ -108,11 +108,13 @@ public record MetricComparison(
         return Double.isNaN(reportedRatio()) ? new RankComparison(Double.NaN, Double.NaN) : samples.ranks();
     }
 
-    /** Returns the ratio to report. It is NaN if a side is invalid. */
+    /** Returns the ratio to report. It is NaN if a side is invalid, or limited by a capped buffer. */
     public double reportedRatio() {
         final double valueRatio = value.value() / baselineValue.value();
         return verdict == Verdict.INVALID
                         || verdict == Verdict.INVALID_BASELINE
+                        || verdict == Verdict.BUFFER_CAPPED
+                        || verdict == Verdict.CAPPED_BASELINE
                         || verdict == Verdict.NO_RATIO
                         || !Double.isFinite(valueRatio)
                 ? Double.NaN

@@ -31,6 +31,10 @@ public enum Verdict {
     HOST_STALLS("host stalls", "host stalls can determine the value"),
     /** A tail percentile comes from time slices, whose boundaries need not delay both sides equally. */
     SLICED_TAIL("sliced tail", "time slices can raise the tails of the two sides differently (use --no-slices)"),
+    /** The transports differ, and a socket buffer that the kernel capped limits the row. */
+    BUFFER_CAPPED("buffer capped", "the host's limit on socket buffers determines the value"),
+    /** The same holds for the baseline. */
+    CAPPED_BASELINE("capped baseline", "the host's limit on socket buffers determines the baseline's value"),
     /** The sides were not interleaved, and a side has only one run. */
     RUN_CONFOUNDED("run-confounded", "the difference may be run-to-run variation"),
     /** There is no ratio, because a value is zero or neither side has one. */

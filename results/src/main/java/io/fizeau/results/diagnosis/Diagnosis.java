@@ -42,6 +42,28 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                 : diagnosis);
     }
 
+    /**
+     * Returns whether a socket buffer limits a row: through the window, or by dropping packets. It also does if loss and
+     * the window limit the row together, so that neither is its diagnosis.
+     *
+     * @param setsWindow whether the size of the buffer is the row's window.
+     */
+    public static boolean isLimitedByBuffer(final Row row, final boolean setsWindow) {
+        return row.suite()
+                .filter(suite -> isLimitedByBuffer(Evidence.of(row, suite), setsWindow))
+                .isPresent();
+    }
+
+    static boolean isLimitedByBuffer(final Evidence row, final boolean setsWindow) {
+        final boolean overflows = row.get(Counter.SOCKET_DROPS) > row.sum(Counter.LINK_DROPS, Counter.QUEUE_DROPS);
+        return switch (of(row).bottleneck()) {
+            case WINDOW -> setsWindow || overflows;
+            case LOSS -> overflows;
+            case UNKNOWN -> overflows || (setsWindow && RateRules.mayBeWindow(row));
+            default -> false;
+        };
+    }
+
     /** Returns what a user can do about this diagnosis of a row, if no setting relieves it. */
     public String nextStep(final Row row) {
         if (!row.key().params().containsKey(WorkloadLabel.REQUEST)) {
@@ -58,7 +80,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
 
     static Diagnosis of(final Evidence evidence) {
         if (Double.isNaN(evidence.get(Counter.CLIENT_BUSY))) {
-            return new Diagnosis(Bottleneck.UNKNOWN, "no fork has the counters of Linux's scheduler");
+            return new Diagnosis(Bottleneck.UNKNOWN, "no fork has the CPU time of its threads");
         }
         return first(rules(evidence), evidence)
                 .orElseGet(() -> new Diagnosis(Bottleneck.UNKNOWN, CommonRules.busyText(evidence)));

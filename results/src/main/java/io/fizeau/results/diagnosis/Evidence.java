@@ -24,6 +24,10 @@ record Evidence(Load load, boolean isAboutTail, Map<Counter, Double> counters) {
             counters.put(
                     counter, RowMetrics.value(row, counter.metric()).forks().median());
         }
+        // Where the system does not tell the two kinds of switches apart, most are wake-ups.
+        counters.compute(
+                Counter.WAKE_UPS,
+                (counter, value) -> value == null || value.isNaN() ? counters.get(Counter.CONTEXT_SWITCHES) : value);
         return new Evidence(load(row, suite), suite.primaryMetrics().get(0).equals(Metrics.P99), counters);
     }
 

@@ -134,15 +134,19 @@ final class RateRules {
         // Other protocols show no backlog, so only a declared window can be ruled out.
         final boolean hasOwnWindow = Double.isNaN(row.get(Counter.UNSENT_BYTES)) && row.get(WINDOW) > 0;
         final boolean explainsRate = hasBacklog ? isHeavy || fitsModel : hasOwnWindow && fitsModel;
-        final boolean mayBeWindow = row.get(WINDOW) > 0 && row.get(BYTES_PER_RTT) >= STALLED_WINDOW * row.get(WINDOW);
+
         return Diagnosis.when(
                 explainsRate
-                        && !mayBeWindow
+                        && !mayBeWindow(row)
                         && row.get(Counter.RETRANSMISSIONS) != 0
                         && row.get(CLIENT_BUSY) < CommonRules.DOMINANT
                         && row.get(SERVER_BUSY) < CommonRules.DOMINANT,
                 Bottleneck.LOSS,
                 CommonRules.lossText(row));
+    }
+
+    static boolean mayBeWindow(final Evidence row) {
+        return row.get(WINDOW) > 0 && row.get(BYTES_PER_RTT) >= STALLED_WINDOW * row.get(WINDOW);
     }
 
     private static Optional<Diagnosis> ownLoop(final Evidence row) {

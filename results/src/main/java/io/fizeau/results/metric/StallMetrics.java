@@ -5,6 +5,9 @@ import io.fizeau.results.run.Row;
 
 /** The secondary results that describe the host stalls of a fork. Stateless. */
 public final class StallMetrics {
+    /** The fraction of a CPU quota's periods in which the cgroup was throttled; absent without a quota. */
+    public static final String THROTTLED = "cgroup:throttled";
+
     /** The fraction of the run time, from 0 to 1, during which the client or the server was stalled. */
     public static final String FRACTION = "stalls:fraction";
 

@@ -17,6 +17,7 @@ import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.validity.FindingCategory;
 import io.fizeau.results.validity.FindingKind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -263,8 +264,9 @@ final class SweepDocument {
             curve.setupValidity().reasons().forEach(reason -> notes.add(name + ": INVALID: " + reason));
             for (final SweepPoint point : curve.points()) {
                 point.validity().findings().stream()
-                        .filter(finding ->
-                                finding.invalidates() || finding.kind().equals(FindingKind.WARM_UP_UNSETTLED))
+                        .filter(finding -> finding.invalidates()
+                                || finding.kind().category() == FindingCategory.HOST
+                                || finding.kind().equals(FindingKind.WARM_UP_UNSETTLED))
                         .forEach(finding -> notes.add(name + ", at " + NumberFormats.rate(point.ratePerSecond())
                                 + "/s: " + (finding.invalidates() ? "INVALID: " : "") + finding.text()));
             }

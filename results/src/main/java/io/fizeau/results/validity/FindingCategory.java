@@ -14,6 +14,8 @@ public enum FindingCategory {
     WORKLOAD,
     /** The emulated link. */
     LINK,
+    /** Limits of the host, which may slow one transport more than another. */
+    HOST,
     /** Conditions under which a result measures the host, the JIT compilers or the harness instead of the transport. */
     NOISE
 }

@@ -217,6 +217,27 @@ public record FindingKind(String name, FindingCategory category, String label, S
             "oversubscribed",
             "{threads} spinning threads ({roles}) on {cpus:CPU}");
 
+    /** Spinning threads share a physical core, run on efficiency cores, or exceed the CPU quota. */
+    public static final FindingKind TOO_FEW_CORES = new FindingKind(
+            "TOO_FEW_CORES",
+            FindingCategory.HOST,
+            "too few cores",
+            "{threads} spinning threads ({roles}) need a core each, but the run has {cores:core}, without SMT siblings, efficiency cores and CPUs beyond the quota");
+
+    /** The cgroup exhausted its CPU quota during the measurement. */
+    public static final FindingKind CPU_THROTTLED = new FindingKind(
+            "CPU_THROTTLED",
+            FindingCategory.HOST,
+            "throttled",
+            "throttled in {fraction:%} of the periods of the cgroup's CPU quota: raise the quota, or replace it by a cpuset");
+
+    /** The kernel granted a smaller socket buffer than the transport requested, and that buffer limits the row. */
+    public static final FindingKind BUFFER_CAPPED = new FindingKind(
+            "BUFFER_CAPPED",
+            FindingCategory.HOST,
+            "buffer capped",
+            "limited by a socket buffer that the kernel capped ({buffers}): {remedy}");
+
     /** The load generator's own schedule lag is a significant part of the response time. */
     public static final FindingKind GENERATOR_LAG = new FindingKind(
             "GENERATOR_LAG",

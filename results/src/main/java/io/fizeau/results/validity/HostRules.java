@@ -1,21 +1,27 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks whether spinning threads compete for CPUs. */
+/** Checks whether the host's CPUs or socket buffers limit a row. */
 final class HostRules {
 
     private static final Pattern CPU_LIST = Pattern.compile("\\d{1,5}(-\\d{1,5})?(,\\d{1,5}(-\\d{1,5})?)*+");
     private static final String SPIN = "spin";
+
+    /** Rarer throttling delays less than 1% of the messages. */
+    private static final double MAX_THROTTLED_FRACTION = 0.01;
 
     private HostRules() {}
 
@@ -55,18 +61,48 @@ final class HostRules {
                 .mapToInt(Integer::intValue)
                 .sum();
         final int allowedCpuCount = cpuCount(notes.getOrDefault("allowedCpus", ""));
+        final String roles = spinningThreadsByRole.entrySet().stream()
+                .map(role -> role.getValue() + " " + role.getKey())
+                .collect(Collectors.joining(", "));
         if (allowedCpuCount > 0 && count > allowedCpuCount) {
-            final List<String> roles = spinningThreadsByRole.entrySet().stream()
-                    .map(role -> role.getValue() + " " + role.getKey())
-                    .toList();
-            return Stream.of(
-                    Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, count, String.join(", ", roles), allowedCpuCount));
+            return Stream.of(Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, count, roles, allowedCpuCount));
         }
         final String clientCpu = notes.getOrDefault("clientCpu", "");
         final boolean isShared = clientCpu.matches("\\d+") && clientCpu.equals(notes.get("serverCpu"));
-        return isShared && SPIN.equals(notes.get("clientWaits")) && SPIN.equals(notes.get("serverWaits"))
-                ? Stream.of(Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, 2, "1 client, 1 server", 1))
+        if (isShared && SPIN.equals(notes.get("clientWaits")) && SPIN.equals(notes.get("serverWaits"))) {
+            return Stream.of(Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, 2, "1 client, 1 server", 1));
+        }
+        final int coreCount = parseCount(notes.get("usableCores"));
+        return coreCount > 0 && count > coreCount
+                ? Stream.of(Finding.warning(FindingKind.TOO_FEW_CORES, count, roles, coreCount))
                 : Stream.empty();
+    }
+
+    /** Reports that the cgroup's CPU quota has stopped the row's threads. */
+    static Stream<Finding> throttling(final Run run, final Row row) {
+        final double fraction = row.successfulForks().stream()
+                .mapToDouble(fork -> ForkMetrics.secondary(fork, StallMetrics.THROTTLED))
+                .filter(Double::isFinite)
+                .average()
+                .orElse(Double.NaN);
+        return fraction > MAX_THROTTLED_FRACTION
+                ? Stream.of(Finding.warning(FindingKind.CPU_THROTTLED, fraction))
+                : Stream.empty();
+    }
+
+    /** Reports a socket buffer that the kernel has capped, and the command that lifts the cap. */
+    static Stream<Finding> cappedBuffers(final Run run, final Row row) {
+        return Stream.of("client", "server")
+                .flatMap(side -> row.successfulForks().stream()
+                        .filter(fork -> !fork.note(side + "BufferCap").isEmpty())
+                        .limit(1)
+                        .filter(fork -> Diagnosis.isLimitedByBuffer(
+                                row, Boolean.parseBoolean(fork.note(side + "BufferCapsWindow"))))
+                        .map(fork -> Finding.warning(
+                                FindingKind.BUFFER_CAPPED,
+                                fork.note(side + "BufferCap"),
+                                fork.note(side + "BufferRemedy"))))
+                .distinct();
     }
 
     /** Adds the threads of an embedded media driver. */

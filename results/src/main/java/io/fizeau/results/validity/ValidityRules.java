@@ -49,6 +49,8 @@ final class ValidityRules {
             exceptJars(LinkRules::findings),
             exceptJars(OpenLoopRules::findings),
             HostRules::spinningThreads,
+            HostRules::throttling,
+            HostRules::cappedBuffers,
             ValidityRules::checkTimeSlicing,
             ValidityRules::checkWarmUp,
             ValidityRules::checkFallbacks);

@@ -74,6 +74,15 @@ class HostRulesTest {
         assertThat(firstRowValidity().isValid()).isTrue();
     }
 
+    @Test
+    void shouldSayThatSpinningThreadsLackPhysicalCores() {
+        spinning("0-11").note("usableCores", "2");
+        assertThat(firstRowValidity().kinds()).isEmpty();
+
+        spinning("0-11").note("usableCores", "2").note("clientDriverSpins", "2");
+        assertThat(firstRowValidity().kinds()).containsExactly(FindingKind.TOO_FEW_CORES);
+    }
+
     private RunFolderBuilder spinning(final String allowedCpus) {
         return builder.closed(builder.manifest().get("forks").size(), "tcp-nio", 8000)
                 .note("clientWaits", "spin")

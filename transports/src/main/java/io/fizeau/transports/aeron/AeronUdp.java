@@ -7,6 +7,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.SocketBuffer;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
@@ -18,9 +19,8 @@ import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.transports.multicast.MulticastOptions;
+import io.fizeau.transports.socket.AeronConnect;
 import io.fizeau.transports.socket.Routes;
-import java.net.SocketOption;
-import java.net.StandardSocketOptions;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +83,7 @@ public final class AeronUdp extends AeronTransport {
     /** Creates the transport. Called by the service loader. */
     public AeronUdp() {
         super(
-                "aeron-udp",
+                AeronConnect.TRANSPORT,
                 "Aeron over UDP, with an embedded or external media driver",
                 new UdpMedium(),
                 DIR,
@@ -209,17 +209,19 @@ public final class AeronUdp extends AeronTransport {
                 : Math.max(2 * Math.max(settings.get(MTU), MTU.defaultValue()), pathBytes);
         Settings sizedSettings = settings;
         if (targetBytes > WINDOW.defaultValue()) {
-            sizedSettings = sizedSettings.withDefault(
-                    RECEIVE_BUFFER,
-                    EmbeddedDriver.grantedBufferBytes(
-                            StandardSocketOptions.SO_RCVBUF, Math.min(2 * targetBytes, MAX_BUFFER_BYTES)));
+            sizedSettings = sizedSettings.withDefault(RECEIVE_BUFFER, Math.min(2 * targetBytes, MAX_BUFFER_BYTES));
         }
-        sizedSettings = resolveBuffer(sizedSettings, RECEIVE_BUFFER, StandardSocketOptions.SO_RCVBUF);
-        sizedSettings = sizedSettings.withDefault(
-                SEND_BUFFER,
-                EmbeddedDriver.grantedBufferBytes(StandardSocketOptions.SO_SNDBUF, sizedSettings.get(RECEIVE_BUFFER)));
-        sizedSettings = resolveBuffer(sizedSettings, SEND_BUFFER, StandardSocketOptions.SO_SNDBUF);
-        sizedSettings = sizedSettings.withDefault(WINDOW, Math.min(targetBytes, sizedSettings.get(RECEIVE_BUFFER)));
+        sizedSettings = resolveBuffer(sizedSettings, RECEIVE_BUFFER, SocketBuffer.RECEIVE);
+        sizedSettings = sizedSettings.withDefault(SEND_BUFFER, sizedSettings.get(RECEIVE_BUFFER));
+        sizedSettings = resolveBuffer(sizedSettings, SEND_BUFFER, SocketBuffer.SEND);
+        final int requestedBytes = sizedSettings.get(RECEIVE_BUFFER);
+        final int grantedBytes = SocketBuffer.RECEIVE.grantedBytes(requestedBytes);
+        if (settings.isExplicit(WINDOW) && grantedBytes < Math.min(targetBytes, requestedBytes)) {
+            throw TransportException.badRequest(
+                    "option windowBytes=" + targetBytes + " is not allowed: this host grants a receive buffer of "
+                            + grantedBytes + " bytes; lower it, or " + SocketBuffer.remedy(requestedBytes));
+        }
+        sizedSettings = sizedSettings.withDefault(WINDOW, Math.min(targetBytes, grantedBytes));
         sizedSettings = sizedSettings.withDefault(
                 TERM_LENGTH,
                 Math.max(
@@ -231,10 +233,8 @@ public final class AeronUdp extends AeronTransport {
 
     /** Replaces a buffer size of 0 with the system default, because the window is validated against it. */
     private static Settings resolveBuffer(
-            final Settings settings, final Option<Integer> option, final SocketOption<Integer> socketOption) {
-        return settings.get(option) == 0
-                ? settings.with(option, Integer.toString(EmbeddedDriver.grantedBufferBytes(socketOption, 0)))
-                : settings;
+            final Settings settings, final Option<Integer> option, final SocketBuffer buffer) {
+        return settings.get(option) == 0 ? settings.with(option, Integer.toString(buffer.grantedBytes(0))) : settings;
     }
 
     /** Derives the MTU from a requested batch size: Aeron's sender batches up to one datagram. */
@@ -258,8 +258,8 @@ public final class AeronUdp extends AeronTransport {
                 settings.get(MTU),
                 settings.get(WINDOW),
                 settings.get(STATUS_BYTES),
-                settings.get(RECEIVE_BUFFER),
-                settings.get(SEND_BUFFER),
+                SocketBuffer.RECEIVE.grantedBytes(settings.get(RECEIVE_BUFFER)),
+                SocketBuffer.SEND.grantedBytes(settings.get(SEND_BUFFER)),
                 toOptionValue(settings.get(CONGESTION_CONTROL)));
     }
 

@@ -14,8 +14,8 @@ import org.agrona.BitUtil;
  * @param termBytes the length of each of a log's three terms; a power of two.
  * @param windowBytes the receiver window.
  * @param statusBytes the consumed bytes after which a receiver sends a status message; 0 for Aeron's own rule.
- * @param receiveBufferBytes the requested SO_RCVBUF.
- * @param sendBufferBytes the requested SO_SNDBUF.
+ * @param receiveBufferBytes the granted SO_RCVBUF.
+ * @param sendBufferBytes the granted SO_SNDBUF.
  * @param livenessTimeoutNs the maximum time to detect a dead peer.
  * @param congestionControl the value of {@code cc} for UDP subscriptions.
  * @param channelParameters further URI parameters of every channel, joined by {@code |}; may be empty.

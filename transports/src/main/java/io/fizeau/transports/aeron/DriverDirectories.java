@@ -1,6 +1,7 @@
 package io.fizeau.transports.aeron;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.transport.Availability;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -36,9 +37,9 @@ public final class DriverDirectories {
         return parent(SHARED_MEMORY_DIRECTORY.toFile().getTotalSpace(), System.getenv("FIZEAU_AERON_FALLBACK_DIR"));
     }
 
-    /** Returns whether {@code /dev/shm} has at least 1 GiB, which a container's default does not. */
-    public static boolean hasLargeSharedMemory() {
-        return SHARED_MEMORY_DIRECTORY.toFile().getTotalSpace() >= MIN_SHARED_MEMORY_BYTES;
+    /** Returns whether the file system of {@link #parent()} has at least 1 GiB, which a container's default does not. */
+    public static boolean hasAmpleSpace() {
+        return parent().toFile().getTotalSpace() >= MIN_SHARED_MEMORY_BYTES;
     }
 
     /** Chooses the parent. The fallback is opt-in, because writeback to a disk can add to Aeron's latency. */
@@ -49,9 +50,9 @@ public final class DriverDirectories {
         return Files.isDirectory(SHARED_MEMORY_DIRECTORY) ? SHARED_MEMORY_DIRECTORY : Path.of(IoUtil.tmpDirName());
     }
 
-    /** Describes a parent other than {@code /dev/shm}; otherwise returns an empty string. */
+    /** Describes a parent other than {@code /dev/shm} on Linux, where that is Aeron's default; otherwise returns an empty string. */
     static String fallback() {
-        return parent().equals(SHARED_MEMORY_DIRECTORY)
+        return !HostPlatform.isLinux() || parent().equals(SHARED_MEMORY_DIRECTORY)
                 ? ""
                 : "Aeron's buffers are not in /dev/shm, so writeback can delay messages";
     }

@@ -7,10 +7,6 @@ import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadRole;
 import io.fizeau.core.transport.ThreadRoleKind;
-import java.io.IOException;
-import java.net.SocketOption;
-import java.net.StandardSocketOptions;
-import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -53,9 +49,7 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
             if (LogBufferSpace.usableBytes(directory) < FIXED_OVERHEAD_BYTES) {
                 throw LogBufferSpace.insufficientSpace(directory, FIXED_OVERHEAD_BYTES, null, null);
             }
-            checkBuffer(
-                    "receiveBuffer", StandardSocketOptions.SO_RCVBUF, config.receiveBufferBytes(), "net.core.rmem_max");
-            checkBuffer("sendBuffer", StandardSocketOptions.SO_SNDBUF, config.sendBufferBytes(), "net.core.wmem_max");
+
             return new EmbeddedDriver(
                     ownedDirectory.launch(newContext(config, directory, networkThreadKind, context)), ownedDirectory);
         } catch (final TransportException e) {
@@ -82,35 +76,6 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
             driver.close();
         } finally {
             directory.close();
-        }
-    }
-
-    /**
-     * Checks that the kernel grants the socket buffer size. Aeron would only warn about a smaller buffer, and reject
-     * the window later.
-     */
-    private static void checkBuffer(
-            final String option,
-            final SocketOption<Integer> socketOption,
-            final int requestedBytes,
-            final String sysctl) {
-        final int grantedBytes = grantedBufferBytes(socketOption, requestedBytes);
-        if (grantedBytes < requestedBytes) {
-            throw TransportException.badRequest("option " + option + '=' + requestedBytes
-                    + " is not allowed: this host grants " + grantedBytes + " bytes; lower it, or raise " + sysctl);
-        }
-    }
-
-    /** Returns the socket buffer size that the kernel grants for a request, or the system default for a request of 0. */
-    static int grantedBufferBytes(final SocketOption<Integer> socketOption, final int requestedBytes) {
-        try (DatagramChannel channel = DatagramChannel.open()) {
-            if (requestedBytes > 0) {
-                channel.setOption(socketOption, requestedBytes);
-            }
-            return channel.getOption(socketOption);
-        } catch (final IOException e) {
-            throw new TransportException(
-                    RecoveryAction.FAIL_BENCHMARK, "cannot open a datagram socket: " + e.getMessage(), e);
         }
     }
 

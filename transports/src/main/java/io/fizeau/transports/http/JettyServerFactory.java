@@ -70,7 +70,7 @@ final class JettyServerFactory {
             final @Nullable TlsContexts tls,
             final HttpConnectionTracker connectionTracker) {
         final ServerConnector connector =
-                new ServerConnector(server, null, null, null, 1, -1, factories(options, tls, connectionTracker)) {
+                new ServerConnector(server, null, null, null, 1, 1, factories(options, tls, connectionTracker)) {
                     @Override
                     protected void onEndPointOpened(final EndPoint endPoint) {
                         super.onEndPointOpened(endPoint);

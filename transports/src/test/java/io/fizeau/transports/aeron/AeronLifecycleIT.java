@@ -162,10 +162,10 @@ class AeronLifecycleIT {
 
     @Test
     void shouldReportSocketBufferLimit() {
-        assertThatThrownBy(() -> open("aeron-udp?receiveBuffer=256m"))
+        assertThatThrownBy(() -> open("aeron-udp?windowBytes=256m"))
                 .isInstanceOf(TransportException.class)
-                .hasMessageContaining("receiveBuffer=268435456")
-                .hasMessageContaining("net.core.rmem_max");
+                .hasMessageContaining("windowBytes=268435456")
+                .hasMessageContaining("sysctl -w");
     }
 
     /** Runs in isolation, because any other Aeron node on this host also deletes stale directories. */

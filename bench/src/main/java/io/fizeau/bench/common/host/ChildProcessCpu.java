@@ -12,9 +12,9 @@ import java.util.stream.Stream;
  * A snapshot of the CPU time of all processes that this JVM has started, directly or not. Immutable.
  *
  * @param processes the live processes.
- * @param totalNs their CPU time so far. On Linux, it includes the processes that have exited.
+ * @param totalNs their CPU time so far, including the processes that have exited; NaN where the system does not report it.
  */
-public record ChildProcessCpu(List<ProcessHandle> processes, long totalNs) {
+public record ChildProcessCpu(List<ProcessHandle> processes, double totalNs) {
     /** The unit of {@code /proc/PID/stat}: {@code USER_HZ} is 100 on all common architectures. */
     private static final long TICK_NS = 10_000_000;
 
@@ -35,16 +35,24 @@ public record ChildProcessCpu(List<ProcessHandle> processes, long totalNs) {
         final List<ProcessHandle> processes = all.stream()
                 .filter(process -> process.pid() != serverPid.orElse(0))
                 .toList();
+        if (!isReadable()) {
+            return new ChildProcessCpu(processes, processes.isEmpty() ? 0 : Double.NaN);
+        }
         long totalNs = reapedChildrenNs(ProcessHandle.current()) + ownTimeNs(processes);
         for (final ProcessHandle process : all) {
             totalNs += reapedChildrenNs(process);
         }
-        return new ChildProcessCpu(processes, totalNs);
+        return new ChildProcessCpu(processes, (double) totalNs);
     }
 
-    /** Returns the CPU time of a process and its threads so far, or -1 if it has exited. On Linux, this takes about 1 us. */
+    /** The JDK for macOS knows the CPU time of no other process. */
+    private static boolean isReadable() {
+        return HostPlatform.isLinux();
+    }
+
+    /** Returns the CPU time of a process and its threads so far, or -1 if it has exited or is unknown. On Linux, this takes about 1 us. */
     public static long ownTimeNs(final ProcessHandle process) {
-        if (!HostPlatform.isLinux() || !CpuClocks.IS_AVAILABLE) {
+        if (!isReadable() || !CpuClocks.IS_AVAILABLE) {
             return process.info().totalCpuDuration().map(Duration::toNanos).orElse(-1L);
         }
         final int[] clockId = new int[1];

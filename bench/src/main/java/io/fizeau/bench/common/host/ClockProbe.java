@@ -3,12 +3,27 @@ package io.fizeau.bench.common.host;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 
-/** Measures the step of a clock. The shortest difference of two readings would only show what a reading costs. Stateless. */
-final class ClockProbe {
+/** Measures the cost and the step of a clock. The shortest difference of two readings would only show what a reading costs. Stateless. */
+public final class ClockProbe {
+    private static final int BATCHES = 21;
     private static final int READINGS = 20_000;
     private static final int MAX_PAUSES = 32;
 
     private ClockProbe() {}
+
+    /** Returns the time that {@link System#nanoTime()} takes. Spins for about ten milliseconds. */
+    public static double costNs() {
+        long minNs = Long.MAX_VALUE; // the first batches run interpreted, and preemption only adds time
+        for (int batch = 0; batch < BATCHES; batch++) {
+            final long startNs = System.nanoTime();
+            long endNs = startNs;
+            for (int i = 0; i < READINGS; i++) {
+                endNs = System.nanoTime();
+            }
+            minNs = Math.min(minNs, endNs - startNs);
+        }
+        return (double) minNs / READINGS;
+    }
 
     /** Times intervals of many lengths, and returns the typical gap between the values that occur, in the clock's unit. */
     static long resolution(final LongSupplier clock) {

@@ -5,16 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Collects CPU metadata: model, topology, frequency scaling, clock source and vulnerability mitigations. */
 final class CpuMetadata {
     private static final String CPU_DIRECTORY = "/sys/devices/system/cpu";
     private static final String CLOCK_SOURCE_DIRECTORY = "/sys/devices/system/clocksource/clocksource0";
+    private static final Pattern ARM_PART = Pattern.compile("(?m)^CPU part\\s*:\\s*(\\S+)");
 
     private CpuMetadata() {}
 
     static void addTo(final Map<String, String> metadata, final HostFiles files) {
-        metadata.put("cpuModel", files.readField("/proc/cpuinfo", "model name"));
+        metadata.put("cpuModel", model(files));
         metadata.put("cpuMicrocode", files.readField("/proc/cpuinfo", "microcode"));
         metadata.put("cpuMhzNow", files.readField("/proc/cpuinfo", "cpu MHz"));
         metadata.put("cpuCache", files.readField("/proc/cpuinfo", "cache size"));
@@ -37,6 +40,22 @@ final class CpuMetadata {
         metadata.put("clockSources", files.readText(CLOCK_SOURCE_DIRECTORY + "/available_clocksource"));
         metadata.put("perfEventParanoid", files.readText("/proc/sys/kernel/perf_event_paranoid"));
         metadata.put("hardwareCounters", hardwareCounters(files));
+    }
+
+    private static String model(final HostFiles files) {
+        final String name = files.readField("/proc/cpuinfo", "model name");
+        if (HostFiles.isAvailable(name)) {
+            return name;
+        }
+        // On ARM, Linux shows only the fields of the register MIDR_EL1, for each kind of core.
+        final String parts = ARM_PART.matcher(files.readText("/proc/cpuinfo"))
+                .results()
+                .map(part -> part.group(1))
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        return parts.isEmpty()
+                ? name
+                : "ARM implementer " + files.readField("/proc/cpuinfo", "CPU implementer") + " part " + parts;
     }
 
     /** Returns the SMT siblings of each core, which determine whether two pinned threads share a core. */

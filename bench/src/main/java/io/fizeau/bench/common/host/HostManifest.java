@@ -1,6 +1,9 @@
 package io.fizeau.bench.common.host;
 
+import io.fizeau.bench.common.pin.Sysctl;
+import io.fizeau.core.host.Cgroups;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.SocketBuffer;
 import io.fizeau.results.metric.ClockResolution;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,7 +17,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,6 +43,8 @@ public final class HostManifest {
         final HostFiles files = HostFiles.ofThisHost();
         final Map<String, String> metadata = new LinkedHashMap<>(read(files));
         NetworkMetadata.addFromSystemCalls(metadata, files);
+        Sysctl.text("machdep.cpu.brand_string").ifPresent(model -> metadata.put("cpuModel", model));
+        Sysctl.text("kern.version").ifPresent(version -> metadata.put("kernel", version));
         metadata.put("hostName", hostName());
         metadata.put(ClockResolution.HOST_FIELD, Long.toString(ClockProbe.resolution(System::nanoTime)));
         metadata.put("os", System.getProperty("os.name") + ' ' + System.getProperty("os.arch"));
@@ -92,10 +96,10 @@ public final class HostManifest {
         metadata.put("virtualMachine", virtualMachineValue);
         metadata.put("machineVendor", files.readText("/sys/class/dmi/id/sys_vendor"));
         metadata.put("machineProduct", files.readText("/sys/class/dmi/id/product_name"));
-        metadata.put("container", Boolean.toString(files.exists("/.dockerenv") || files.exists("/run/.containerenv")));
+        metadata.put("container", Boolean.toString(files.isContainer()));
         metadata.put("cgroup", files.readText("/proc/self/cgroup").replace("\n", "; "));
-        metadata.put("cgroupCpuMax", CgroupLimits.cpuMax(files));
-        metadata.put("cgroupMemoryMax", CgroupLimits.memoryMax(files));
+        metadata.put("cgroupCpuMax", new Cgroups(files).cpuMax());
+        metadata.put("cgroupMemoryMax", new Cgroups(files).memoryMax());
         metadata.put("cgroupCpus", files.readText("/sys/fs/cgroup/cpuset.cpus.effective"));
     }
 
@@ -171,8 +175,7 @@ public final class HostManifest {
             metadata.put("defaultQdisc", files.readText("/proc/sys/net/core/default_qdisc"));
             metadata.put("tcpReceiveBuffer", files.readText("/proc/sys/net/ipv4/tcp_rmem"));
             metadata.put("tcpSendBuffer", files.readText("/proc/sys/net/ipv4/tcp_wmem"));
-            metadata.put("maxReceiveBuffer", files.readText("/proc/sys/net/core/rmem_max"));
-            metadata.put("maxSendBuffer", files.readText("/proc/sys/net/core/wmem_max"));
+
             metadata.put("busyPollUs", files.readText("/proc/sys/net/core/busy_poll"));
         }
 
@@ -186,6 +189,8 @@ public final class HostManifest {
                     namesByIndex.put(Integer.valueOf(index), name);
                 }
             }
+            metadata.put("maxReceiveBuffer", Integer.toString(SocketBuffer.RECEIVE.grantedBytes(1 << 30)));
+            metadata.put("maxSendBuffer", Integer.toString(SocketBuffer.SEND.grantedBytes(1 << 30)));
             metadata.put("offloads", Offloads.describe(names));
             metadata.put("qdisc", QueueDisciplines.read(namesByIndex));
         }
@@ -222,89 +227,6 @@ public final class HostManifest {
             } catch (final SocketException e) {
                 return HostFiles.UNAVAILABLE + e.getMessage();
             }
-        }
-    }
-
-    /**
-     * The cgroup v1 or v2 limits of this process. A limit applies to all descendant cgroups, so the tightest limit
-     * among the ancestors is effective. A container sees its own cgroup as the root.
-     */
-    private static final class CgroupLimits {
-        private static final String ROOT = "/sys/fs/cgroup";
-
-        private CgroupLimits() {}
-
-        /** Returns the CPU limit in cgroup v2 format: the quota in microseconds or {@code max}, and the period. */
-        static String cpuMax(final HostFiles files) {
-            String tightestLimit = HostFiles.UNAVAILABLE + ROOT + " has no cpu.max and no cpu.cfs_quota_us";
-            double minLimit = Double.POSITIVE_INFINITY;
-            for (final String group : groups(files, "cpu")) {
-                final String quota = files.readText(group + "/cpu.cfs_quota_us");
-                final String text = HostFiles.isAvailable(quota)
-                        ? (quota.startsWith("-") ? "max" : quota) + ' ' + files.readText(group + "/cpu.cfs_period_us")
-                        : files.readText(group + "/cpu.max");
-                final double cpuCount = quotaInCpus(text);
-                if (cpuCount < minLimit || (!HostFiles.isAvailable(tightestLimit) && HostFiles.isAvailable(text))) {
-                    tightestLimit = text;
-                    minLimit = cpuCount;
-                }
-            }
-            return tightestLimit;
-        }
-
-        /** Returns the memory limit in bytes, or {@code max}. */
-        static String memoryMax(final HostFiles files) {
-            String tightestLimit = HostFiles.UNAVAILABLE + ROOT + " has no memory.max and no memory.limit_in_bytes";
-            double minLimit = Double.POSITIVE_INFINITY;
-            for (final String group : groups(files, "memory")) {
-                final String v1Limit = files.readText(group + "/memory.limit_in_bytes");
-                // cgroup v1 encodes "no limit" as a very large number.
-                final String text = HostFiles.isAvailable(v1Limit)
-                        ? parseLimit(v1Limit) > Long.MAX_VALUE / 2.0 ? "max" : v1Limit
-                        : files.readText(group + "/memory.max");
-                if (parseLimit(text) < minLimit
-                        || (!HostFiles.isAvailable(tightestLimit) && HostFiles.isAvailable(text))) {
-                    tightestLimit = text;
-                    minLimit = parseLimit(text);
-                }
-            }
-            return tightestLimit;
-        }
-
-        /** Returns the v1 and v2 directories of this process's cgroups and their ancestors. */
-        private static List<String> groups(final HostFiles files, final String controller) {
-            final List<String> groups = new ArrayList<>();
-            files.readText("/proc/self/cgroup").lines().forEach(line -> {
-                final String[] fields = line.split(":", 3);
-                if (fields.length == 3 && fields[1].isEmpty()) {
-                    addWithAncestors(groups, ROOT, fields[2]);
-                } else if (fields.length == 3 && List.of(fields[1].split(",")).contains(controller)) {
-                    addWithAncestors(groups, ROOT + '/' + fields[1], fields[2]);
-                    addWithAncestors(groups, ROOT + '/' + controller, fields[2]);
-                }
-            });
-            if (groups.isEmpty()) {
-                groups.addAll(List.of(ROOT, ROOT + '/' + controller));
-            }
-            return groups;
-        }
-
-        private static void addWithAncestors(final List<String> groups, final String root, final String path) {
-            for (String group = path;
-                    group.length() > 1;
-                    group = group.substring(0, Math.max(0, group.lastIndexOf('/')))) {
-                groups.add(root + group);
-            }
-            groups.add(root);
-        }
-
-        private static double quotaInCpus(final String cpuMax) {
-            final String[] fields = cpuMax.split(" ", 2);
-            return fields.length == 2 ? parseLimit(fields[0]) / parseLimit(fields[1]) : Double.POSITIVE_INFINITY;
-        }
-
-        private static double parseLimit(final String text) {
-            return text.matches("\\d+") ? Double.parseDouble(text) : Double.POSITIVE_INFINITY;
         }
     }
 }

@@ -1,9 +1,8 @@
 package io.fizeau.bench.common.host;
 
-import io.fizeau.core.host.HostFiles;
+import io.fizeau.bench.agent.HotSpotPerfCounters;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.util.Map;
 
 /**
  * The garbage collections and the safepoint time of a JVM, since its start or in an interval. Immutable.
@@ -14,11 +13,11 @@ import java.util.Map;
  *     {@code -XX:-UsePerfData} or {@code -XX:+PerfDisableSharedMem}.
  */
 public record JvmPauses(long gcCount, long gcMs, double safepointMs) {
-    private static final String SAFEPOINT_TICKS = "sun.rt.safepointTime";
-    private static final String TICKS_PER_SECOND = "sun.os.hrt.frequency";
-    private static final double MS_PER_SECOND = 1_000;
+    private static final HotSpotPerfCounters COUNTERS =
+            HotSpotPerfCounters.of(ProcessHandle.current().pid());
+    private static final double NS_PER_MS = 1e6;
 
-    /** Returns the totals of this JVM. Reads a file, so it must not be called in a timed section. */
+    /** Returns the totals of this JVM. It allocates, so it must not be called in a timed section. */
     public static JvmPauses read() {
         long count = 0;
         long timeMs = 0;
@@ -26,14 +25,7 @@ public record JvmPauses(long gcCount, long gcMs, double safepointMs) {
             count += collector.getCollectionCount();
             timeMs += collector.getCollectionTime();
         }
-        final long pid = ProcessHandle.current().pid();
-        return new JvmPauses(count, timeMs, safepointMs(HotSpotPerfCounters.read(HostFiles.ofThisHost(), pid)));
-    }
-
-    static double safepointMs(final Map<String, Long> counters) {
-        final long ticksPerSecond = counters.getOrDefault(TICKS_PER_SECOND, 0L);
-        final Long ticks = counters.get(SAFEPOINT_TICKS);
-        return ticks == null || ticksPerSecond <= 0 ? Double.NaN : ticks * MS_PER_SECOND / ticksPerSecond;
+        return new JvmPauses(count, timeMs, COUNTERS.timeNs(HotSpotPerfCounters.SAFEPOINT_TIME) / NS_PER_MS);
     }
 
     /**

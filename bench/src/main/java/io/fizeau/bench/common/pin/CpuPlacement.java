@@ -58,10 +58,10 @@ public record CpuPlacement(OptionalInt client, OptionalInt server, int serverCpu
         }
         final CpuPlacement pair = choosePair(clientCpu, withCount.group(1), allowedCpus, topology);
         final int count = Integer.parseInt(withCount.group(2));
-        if (pair.server.isEmpty() || count + pair.client.stream().count() > allowedCpus.size()) {
-            throw TransportException.badRequest(
-                    "serverCpu=" + serverCpu + " needs more CPUs than this process may use (" + allowedCpus
-                            + "), because a pinned client keeps one: lower the count, or use serverCpu=none");
+        if (pair.server.isEmpty() || count + pair.client.stream().count() > topology.coreCount(allowedCpus)) {
+            throw TransportException.badRequest("serverCpu=" + serverCpu
+                    + " needs more physical cores than this process may use (" + topology.coreCount(allowedCpus)
+                    + "), because a pinned client keeps one: lower the count, or use serverCpu=none");
         }
         return new CpuPlacement(pair.client, pair.server, count);
     }
@@ -119,7 +119,7 @@ public record CpuPlacement(OptionalInt client, OptionalInt server, int serverCpu
      * @param error the error message, or empty if pinning succeeded.
      */
     public static String text(final OptionalInt cpu, final String error) {
-        return error.isEmpty() ? text(cpu) : HostFiles.UNAVAILABLE + error;
+        return error.isEmpty() || cpu.isEmpty() ? text(cpu) : HostFiles.UNAVAILABLE + error;
     }
 
     /** Pins the calling thread to the client's CPU, and returns that CPU or the reason why pinning failed. */
@@ -142,7 +142,7 @@ public record CpuPlacement(OptionalInt client, OptionalInt server, int serverCpu
 
     /**
      * Returns the spare CPUs of one side, best first. In order of priority, it avoids the SMT siblings of client and
-     * server, other sockets and NUMA nodes, efficiency cores, a second CPU of one core, other L3 caches, and CPU 0.
+     * server, a second CPU of one core, efficiency cores, other sockets and NUMA nodes, other L3 caches, and CPU 0.
      */
     List<Integer> spareCpus(final boolean isClient, final CpuSet allowedCpus, final CpuTopology topology) {
         if ((isClient ? client : server).isEmpty()) {
@@ -158,9 +158,9 @@ public record CpuPlacement(OptionalInt client, OptionalInt server, int serverCpu
                 .filter(cpu -> !pinnedCpus.contains(cpu))
                 .sorted(Comparator.comparing((CpuLocation cpu) -> pinnedCpus.stream()
                                 .anyMatch(pinned -> pinned.core().equals(cpu.core())))
-                        .thenComparing(cpu -> pinnedCpus.stream().allMatch(cpu::isRemote))
-                        .thenComparing(CpuLocation::isEfficiencyCore)
                         .thenComparing(cpu -> !cpu.equals(firstCpuOfCore.get(cpu.core())))
+                        .thenComparing(CpuLocation::isEfficiencyCore)
+                        .thenComparing(cpu -> pinnedCpus.stream().allMatch(cpu::isRemote))
                         .thenComparing(cpu -> pinnedCpus.stream().allMatch(cpu::hasOtherL3))
                         .thenComparing(cpu -> cpu.cpu() == 0))
                 .map(CpuLocation::cpu)

@@ -1,9 +1,12 @@
 package io.fizeau.bench.common.pin;
 
+import io.fizeau.core.host.Cgroups;
 import io.fizeau.core.host.HostFiles;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /**
  * The cores, L3 caches and NUMA nodes of a host, as Linux describes them in sysfs. A CPU that sysfs does not describe
@@ -16,14 +19,27 @@ public final class CpuTopology {
     /** Linux scales cpu_capacity so that the fastest CPU has 1024. Performance cores differ by a few percent. */
     private static final int MIN_PERFORMANCE_CAPACITY = 820;
 
-    private static final CpuTopology THIS_HOST = new CpuTopology(HostFiles.ofThisHost());
+    private static final CpuTopology THIS_HOST = new CpuTopology(
+            HostFiles.ofThisHost(),
+            Sysctl.integer("hw.perflevel0.physicalcpu")
+                    .or(() -> Sysctl.integer("hw.physicalcpu"))
+                    .orElse(Integer.MAX_VALUE));
 
     private final HostFiles files;
     private final CpuSet isolatedCpus;
     private final CpuSet atomCpus;
+    private final int quotaCpuCount;
+    private final int maxCoreCount;
     private final Map<Integer, CpuLocation> locations = new ConcurrentHashMap<>();
 
     CpuTopology(final HostFiles files) {
+        this(files, Integer.MAX_VALUE);
+    }
+
+    /** Creates a topology with at most the given number of performance cores. That number is all that macOS reports. */
+    private CpuTopology(final HostFiles files, final int maxCoreCount) {
+        this.maxCoreCount = maxCoreCount;
+        this.quotaCpuCount = Math.max(1, (int) new Cgroups(files).quotaCpus());
         this.files = files;
         this.isolatedCpus = readCpus(CPU_DIRECTORY + "/isolated").orElse(CpuSet.of());
         this.atomCpus = readCpus(ATOM_CPUS).orElse(CpuSet.of());
@@ -37,6 +53,29 @@ public final class CpuTopology {
     /** Returns the CPUs that the kernel parameter {@code isolcpus} removes from load balancing. */
     public CpuSet isolatedCpus() {
         return isolatedCpus;
+    }
+
+    /** Returns how many threads can run at once on the given CPUs, within the cgroup's quota. */
+    public int cpuCount(final CpuSet cpus) {
+        return Math.min(cpus.size(), quotaCpuCount);
+    }
+
+    /** Returns how many of those threads run at full speed, each on its own physical core of the fastest kind. */
+    public int coreCount(final CpuSet cpus) {
+        final List<CpuLocation> all =
+                IntStream.of(cpus.toArray()).mapToObj(this::locate).toList();
+        final boolean hasOnlyEfficiencyCores = all.stream().allMatch(CpuLocation::isEfficiencyCore);
+        final long count = all.stream()
+                .filter(cpu -> cpu.isEfficiencyCore() == hasOnlyEfficiencyCores)
+                .map(CpuLocation::core)
+                .distinct()
+                .count();
+        return (int) Math.min(count, Math.min(maxCoreCount, quotaCpuCount));
+    }
+
+    /** Returns the notes from which a result tells whether the spinning threads of a fork fit the given CPUs. */
+    public Map<String, String> notes(final CpuSet allowedCpus) {
+        return Map.of("allowedCpus", allowedCpus.toString(), "usableCores", Integer.toString(coreCount(allowedCpus)));
     }
 
     CpuLocation locate(final int cpu) {

@@ -1,13 +1,19 @@
 package io.fizeau.bench.common.pin;
 
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.settings.BufferGrant;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.ThreadRoleKind;
+import io.fizeau.core.transport.WireProtocol;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Converts the settings and threads that a transport reports into the notes of a fork: the key-value metadata in which
@@ -41,6 +47,7 @@ public final class TransportNotes {
         if (!effectiveSettings.fallback().isEmpty()) {
             notes.put(side + "Fallback", effectiveSettings.fallback());
         }
+        addBufferCap(notes, side, transport);
         final long spinningCount = nodeThreads.stream()
                 .map(NodeThread::role)
                 .filter(role -> role.spins() && role.kind() != ThreadRoleKind.WORKER)
@@ -57,6 +64,29 @@ public final class TransportNotes {
             notes.put(side + "DriverUnpinned", Long.toString(unpinnedCount));
         }
         return notes;
+    }
+
+    /** Records the socket buffers that the kernel has capped, and whether one of them sets the window. */
+    private static void addBufferCap(
+            final Map<String, String> notes, final String side, final ConfiguredTransport transport) {
+        final List<BufferGrant> grants = StandardOptions.bufferGrants(
+                transport.transport().options(), transport.effectiveSettings().options());
+        final List<BufferGrant> capped =
+                grants.stream().filter(BufferGrant::isCapped).toList();
+        if (capped.isEmpty()) {
+            return;
+        }
+        final int windowBytes = transport.transport().wireProtocol() == WireProtocol.TCP
+                ? grants.stream().mapToInt(BufferGrant::grantedBytes).min().orElseThrow()
+                : transport.transport().windowBytes(transport.settings());
+        notes.put(side + "BufferCap", capped.stream().map(BufferGrant::text).collect(Collectors.joining(", ")));
+        notes.put(
+                side + "BufferCapsWindow",
+                Boolean.toString(capped.stream().anyMatch(grant -> grant.grantedBytes() == windowBytes)));
+        notes.put(
+                side + "BufferRemedy",
+                Collections.max(capped, Comparator.comparingInt(BufferGrant::requestedBytes))
+                        .remedy());
     }
 
     private static String describe(final List<NodeThread> threads, final boolean hasAffinity) {

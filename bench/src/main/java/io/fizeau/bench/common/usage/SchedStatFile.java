@@ -48,11 +48,6 @@ public final class SchedStatFile implements AutoCloseable {
         }
     }
 
-    /** Returns the CPU time, which lags by up to one timer tick while the thread runs. */
-    long cpuNs() {
-        return fields[0];
-    }
-
     /** Returns the time for which the thread was runnable without a CPU. */
     public long runQueueNs() {
         return fields[1];

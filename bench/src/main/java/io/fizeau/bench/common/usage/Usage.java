@@ -33,6 +33,11 @@ public record Usage(Map<UsageCounter, Long> values) {
         return Math.min(1, (double) get(time) / get(UsageCounter.ELAPSED_NS));
     }
 
+    /** Returns the fraction of the time in which the message thread was runnable without a CPU; NaN if it is unknown. */
+    public double runQueueFraction() {
+        return Math.min(1, (double) get(UsageCounter.RUN_QUEUE_NS) / get(UsageCounter.RUN_QUEUE_OBSERVED_NS));
+    }
+
     /** Returns the difference from an earlier snapshot. */
     public Usage since(final Usage earlier) {
         return of(counter -> get(counter) - earlier.get(counter));

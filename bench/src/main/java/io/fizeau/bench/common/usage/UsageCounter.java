@@ -12,10 +12,12 @@ public enum UsageCounter {
     WAKE_UPS,
     /** The involuntary context switches of the process. */
     PREEMPTIONS,
-    /** The CPU time of the message thread; 0 if the platform does not report it. */
+    /** The CPU time of the message thread; 0 for a virtual thread, whose time the JVM does not report. */
     THREAD_CPU_NS,
     /** The time in which the message thread was runnable without a CPU. */
     RUN_QUEUE_NS,
+    /** The part of the elapsed time in which that was observed. Only Linux shows it. */
+    RUN_QUEUE_OBSERVED_NS,
     /** The time of the message thread in the empty polls of the harness. */
     IDLE_NS,
     /** The CPU time of the message thread in polls that did work; 0 unless it uses a {@link WorkTimer}. */

@@ -1,14 +1,19 @@
 package io.fizeau.bench.common.usage;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Sums the {@link Usage} of this process, except while it is paused. A reading takes two system calls. Thread-safe. */
+/** Sums the {@link Usage} of this process, except while it is paused. A reading takes a few system calls. Thread-safe. */
 public final class UsageMeter implements AutoCloseable {
     /** While paused, the totals; otherwise the totals minus the readings. */
     private final long[] sums = new long[UsageCounter.values().length];
 
+    private final ThreadMXBean threadBean = ManagementFactory.getThreadMXBean();
+
     // Guarded by this.
+    private long threadCpuNs; // the last reading, which still counts after the thread has ended
     private boolean isRunning;
     private @Nullable Thread messageThread;
     private @Nullable IdleTimer idleTimer;
@@ -23,6 +28,7 @@ public final class UsageMeter implements AutoCloseable {
         if (messageThread == null || !messageThread.isAlive()) {
             close();
             messageThread = Thread.currentThread();
+            threadCpuNs = 0;
             idleTimer = IdleTimer.ofCurrentThread();
             workTimer = WorkTimer.ofCurrentThread();
             schedStat = SchedStatFile.ofCurrentThread();
@@ -54,11 +60,15 @@ public final class UsageMeter implements AutoCloseable {
         totals[index(UsageCounter.WAKE_UPS)] += sign * process.wakeUps();
         totals[index(UsageCounter.PREEMPTIONS)] += sign * process.preemptions();
         totals[index(UsageCounter.WORK_NS)] += workTimer == null ? 0 : sign * workTimer.workNs();
-        if (idleTimer != null && schedStat.isPresent()) {
-            schedStat.get().update();
-            totals[index(UsageCounter.THREAD_CPU_NS)] += sign * schedStat.get().cpuNs();
-            totals[index(UsageCounter.RUN_QUEUE_NS)] += sign * schedStat.get().runQueueNs();
+        if (idleTimer != null && messageThread != null) {
+            threadCpuNs = Math.max(threadCpuNs, threadBean.getThreadCpuTime(messageThread.getId()));
+            totals[index(UsageCounter.THREAD_CPU_NS)] += sign * threadCpuNs;
             totals[index(UsageCounter.IDLE_NS)] += sign * idleTimer.idleNs();
+        }
+        if (schedStat.isPresent()) {
+            schedStat.get().update();
+            totals[index(UsageCounter.RUN_QUEUE_NS)] += sign * schedStat.get().runQueueNs();
+            totals[index(UsageCounter.RUN_QUEUE_OBSERVED_NS)] += sign * System.nanoTime();
         }
     }
 

@@ -1,14 +1,17 @@
 package io.fizeau.bench.coordinator.doctor;
 
-import io.fizeau.bench.common.host.ClockPrecision;
+import io.fizeau.bench.common.host.ClockProbe;
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.Cgroups;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkSpeed;
 import io.fizeau.transports.link.Links;
@@ -52,11 +55,14 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         // Includes the CPU time of the JIT compiler threads.
         final long startCpuNs = osBean.getProcessCpuTime();
         IntStream.range(0, threadCount)
-                .mapToObj(thread -> CompletableFuture.runAsync(() -> spin(LOAD_SPIN_DURATION, StallDetector.DISABLED)))
+                .mapToObj(thread -> CompletableFuture.runAsync(
+                        () -> spin(LOAD_SPIN_DURATION, StallDetector.DISABLED),
+                        task -> PinnedThreads.newDaemon("load", task).start()))
                 .toList()
                 .forEach(CompletableFuture::join);
         final long processCpuNs = osBean.getProcessCpuTime() - startCpuNs;
-        return loadSummary(1 - (double) processCpuNs / (threadCount * (System.nanoTime() - startNs)));
+        final double cpus = Math.min(threadCount, Cgroups.ofThisProcess().quotaCpus());
+        return loadSummary(1 - processCpuNs / (cpus * (System.nanoTime() - startNs)));
     }
 
     static String loadSummary(final double unavailableCpuFraction) {
@@ -95,27 +101,30 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     }
 
     private List<DiagnosticFinding> measuredFindings() {
-        final ClockPrecision clock = ClockPrecision.run();
+        final double clockCostNs = ClockProbe.costNs();
         final CpuTime previous = CpuTime.parse(files.readText("/proc/stat"));
         final DiagnosticFinding stalls = measureStalls();
         final double steal = CpuTime.parse(files.readText("/proc/stat")).stealFractionSince(previous);
-        return List.of(clockFinding(clock), stalls, stealFinding(steal), measureCoreToCore());
+        return List.of(clockFinding(clockCostNs), stalls, stealFinding(steal), measureCoreToCore());
     }
 
-    private DiagnosticFinding clockFinding(final ClockPrecision clock) {
-        final String source = host.getOrDefault("clockSource", HostFiles.UNAVAILABLE + "not read");
-        final String text = String.format(
-                Locale.ROOT, "%s, %.0f ns per read, resolution %.0f ns", source, clock.costNs(), clock.tickNs());
-        return clock.costNs() > 1_000
+    private DiagnosticFinding clockFinding(final double costNs) {
+        final String source = host.getOrDefault("clockSource", HostFiles.UNAVAILABLE);
+        final String text = (HostFiles.isAvailable(source) ? source + ", " : "") + Math.round(costNs)
+                + " ns per read, resolution " + host.get(ClockResolution.HOST_FIELD) + " ns";
+        final boolean canUseTsc = !source.equals("tsc")
+                && List.of(host.getOrDefault("clockSources", "").split(" ")).contains("tsc");
+        final String remedy = canUseTsc ? "boot with clocksource=tsc" : "use another host for them";
+        return costNs > 1_000
                 ? DiagnosticFinding.bad(
                         "clock",
                         text,
-                        "a clock read takes longer than a round trip of the fastest transports: boot with clocksource=tsc, or use another host")
+                        "a clock read takes longer than a round trip of the fastest transports: " + remedy)
                 : DiagnosticFinding.warnIf(
-                        clock.costNs() > 100,
+                        costNs > 100,
                         "clock",
                         text,
-                        "use the tsc clock source, which takes about 20 ns per read");
+                        "clock reads inflate the latency of the fastest transports: " + remedy);
     }
 
     private static void spin(final Duration duration, final StallDetector detector) {

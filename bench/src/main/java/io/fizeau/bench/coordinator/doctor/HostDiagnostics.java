@@ -6,6 +6,7 @@ import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
+import io.fizeau.core.host.SocketBuffer;
 import io.fizeau.results.document.NumberFormats;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -28,7 +29,7 @@ record HostDiagnostics(Map<String, String> host) {
     /** Enough for the Aeron directories of client and server, with three 64 MiB terms per log, plus a margin. */
     private static final double MIN_SHM_MIB = 512;
     /** Aeron's default for SO_RCVBUF and for its receive window is 128 KiB; its guide recommends 2 MiB for throughput. */
-    private static final double MIN_SOCKET_BUFFER_BYTES = 2 << 20;
+    private static final int MIN_SOCKET_BUFFER_BYTES = 2 << 20;
 
     /** Checks the CPU count, frequency scaling, SMT, virtualisation and cgroup quota. */
     List<DiagnosticFinding> cpus() {
@@ -135,16 +136,16 @@ record HostDiagnostics(Map<String, String> host) {
                         "congestion control",
                         displayValue("congestionControl"),
                         "BBR paces even on loopback and can halve bulk throughput: sysctl -w net.ipv4.tcp_congestion_control=cubic"),
-                socketBuffer("maxReceiveBuffer", "net.core.rmem_max"),
-                socketBuffer("maxSendBuffer", "net.core.wmem_max"));
+                socketBuffer("maxReceiveBuffer", "max receive buffer"),
+                socketBuffer("maxSendBuffer", "max send buffer"));
     }
 
-    private DiagnosticFinding socketBuffer(final String key, final String setting) {
+    private DiagnosticFinding socketBuffer(final String key, final String subject) {
         return DiagnosticFinding.warnIf(
                 number(key, Double.NaN) < MIN_SOCKET_BUFFER_BYTES,
-                setting,
+                subject,
                 displayValue(key) + (isKnown(key) ? " bytes" : ""),
-                "UDP drops bursts that do not fit: sysctl -w " + setting + "=" + Math.round(MIN_SOCKET_BUFFER_BYTES));
+                "UDP drops bursts that do not fit: " + SocketBuffer.remedy(MIN_SOCKET_BUFFER_BYTES));
     }
 
     /** Checks CPU affinity support, hardware counters and the JDK. */

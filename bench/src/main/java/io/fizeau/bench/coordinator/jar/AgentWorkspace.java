@@ -1,9 +1,12 @@
 package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.agent.BenchmarkListMain;
+import io.fizeau.bench.agent.CpuThrottling;
 import io.fizeau.bench.agent.ForkFile;
+import io.fizeau.bench.agent.HotSpotPerfCounters;
 import io.fizeau.bench.agent.JitCompilers;
 import io.fizeau.bench.agent.JmhMain;
+import io.fizeau.bench.agent.PortableCompilers;
 import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.agent.SliceChannel;
 import io.fizeau.bench.agent.SliceExecutor;
@@ -32,9 +35,12 @@ import java.util.stream.Stream;
 final class AgentWorkspace implements AutoCloseable {
     private static final List<Class<?>> AGENT_CLASSES = List.of(
             BenchmarkListMain.class,
+            CpuThrottling.class,
             ForkFile.class,
+            HotSpotPerfCounters.class,
             JitCompilers.class,
             JmhMain.class,
+            PortableCompilers.class,
             ProfileWindow.class,
             SliceChannel.class,
             SliceExecutor.class,

@@ -5,6 +5,8 @@ import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.agent.SliceExecutor;
 import io.fizeau.bench.agent.SliceGate;
 import io.fizeau.bench.agent.WarmUpMonitor;
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.engine.ForkLauncher;
 import io.fizeau.bench.engine.ForkOutcome;
@@ -13,6 +15,7 @@ import io.fizeau.bench.engine.JobControl;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.SliceTime;
 import io.fizeau.bench.engine.SlicedFork;
+import io.fizeau.core.host.Cgroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -127,7 +130,7 @@ final class JarLauncher implements ForkLauncher {
                 && !threads.equals("max")
                 && Integer.parseInt(threads)
                                 * plan.schedule().scenarios().get(0).size()
-                        <= Runtime.getRuntime().availableProcessors();
+                        <= CpuTopology.ofThisHost().cpuCount(CpuAffinity.allowed());
     }
 
     @Override
@@ -181,6 +184,8 @@ final class JarLauncher implements ForkLauncher {
         ForkFile.putList(settings, JmhMain.ARGUMENT, arguments);
         ForkFile.putList(settings, JmhMain.JVM_OPTION, jvmArgs);
         benchmark.params().forEach((name, value) -> settings.setProperty(JmhMain.PARAM + name, value));
+        settings.setProperty(
+                WarmUpMonitor.QUOTA_STAT_FILE, Cgroups.ofThisProcess().quotaStatFile());
         if (fork.isAdaptive()) {
             settings.setProperty(
                     WarmUpMonitor.LIMIT_MS, Long.toString(fork.warmUp().total().toMillis()));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.agent.WarmUpMonitor;
 import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,7 +52,9 @@ final class JsonResults {
             WarmUpMonitor.JIT,
             WarmUpMetrics.JIT,
             WarmUpMonitor.DRIFT,
-            WarmUpMetrics.DRIFT);
+            WarmUpMetrics.DRIFT,
+            WarmUpMonitor.THROTTLED,
+            StallMetrics.THROTTLED);
 
     private JsonResults() {}
 

@@ -145,7 +145,7 @@ public final class TransportCounters implements AutoCloseable {
                 client.get("naksSent"),
                 wireBytes,
                 onWire(namespace.sentPackets()),
-                protocol().usesDatagrams() && !Double.isNaN(wireBytes)
+                protocol().usesDatagrams() && (endpoints.hasLink() || !Double.isNaN(wireBytes))
                         ? namespace.udp().get("RcvbufErrors")
                         : Double.NaN,
                 client.get("flowControlLimits"),

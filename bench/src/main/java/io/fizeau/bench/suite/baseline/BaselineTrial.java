@@ -3,6 +3,7 @@ package io.fizeau.bench.suite.baseline;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.bench.server.BenchmarkServer;
 import io.fizeau.bench.server.ServerProcess;
@@ -174,7 +175,7 @@ public final class BaselineTrial implements AutoCloseable {
         report.put("serverWaits", settings.type() == BaselineType.TCP_BLOCKING ? "blocks" : "spin");
         report.put("server", ringServer == null ? "process" : "thread");
         report.putAll(server.notes());
-        report.put("allowedCpus", allowedCpus.toString());
+        report.putAll(CpuTopology.ofThisHost().notes(allowedCpus));
         report.write();
     }
 }

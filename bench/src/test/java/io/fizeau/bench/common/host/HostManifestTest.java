@@ -27,6 +27,14 @@ class HostManifestTest {
     }
 
     @Test
+    void shouldIdentifyAnArmCpu() throws IOException {
+        write("proc/cpuinfo", "CPU implementer\t: 0x41\nCPU part\t: 0xd05\n\n".repeat(2) + "CPU part\t: 0xd0b\n");
+
+        assertThat(HostManifest.read(new HostFiles(root)))
+                .containsEntry("cpuModel", "ARM implementer 0x41 part 0xd05 and 0xd0b");
+    }
+
+    @Test
     void shouldReadKernelFiles() throws IOException {
         write("proc/cpuinfo", "processor\t: 0\nmodel name\t: Some CPU\nflags\t\t: fpu hypervisor sse\n");
         write("proc/self/limits", "Limit   Soft Limit   Hard Limit   Units\nMax open files   1024   4096   files\n");

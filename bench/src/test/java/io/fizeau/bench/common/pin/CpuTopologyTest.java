@@ -8,6 +8,8 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the automatic placement on synthetic sysfs trees. */
 class CpuTopologyTest {
@@ -38,8 +40,8 @@ class CpuTopologyTest {
         assertThat(placement).isEqualTo(new CpuPlacement(OptionalInt.of(1), OptionalInt.of(3), 4));
         assertThat(placement.spareCpus(false, ALL_64, topology)).startsWith(5, 7, 9, 13, 17);
         assertThat(placement.spareCpus(true, ALL_64, topology)).startsWith(11, 15);
-        assertThatThrownBy(() -> CpuPlacement.choose("auto", "auto:64", ALL_64, topology))
-                .hasMessageContaining("needs more CPUs");
+        assertThatThrownBy(() -> CpuPlacement.choose("auto", "auto:32", ALL_64, topology))
+                .hasMessageContaining("needs more physical cores");
     }
 
     @Test
@@ -101,6 +103,29 @@ class CpuTopologyTest {
                 .startsWith("client on CPU 6 (isolated), server on CPU 7 (isolated);");
         assertThat(describe("auto", "auto", CpuSet.parse("0-5"), topology))
                 .startsWith("client on CPU 1, server on CPU 2;");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0-19, max, 20, 2", "'0,10', max, 2, 1", "2-5, max, 4, 4", "2-9, 350000, 3, 3", "0-19, 50000, 1, 1"})
+    void shouldCountPhysicalCoresOfTheFastestKindWithinTheQuota(String allowed, String quotaUs, int cpus, int cores) {
+        CpuTopology topology = sysfs().cores(10, 2, core -> 0, core -> 0)
+                .write("cpu_atom/cpus", "2-9,12-19")
+                .write("../fs/cgroup/cpu.max", quotaUs + " 100000")
+                .topology();
+
+        assertThat(topology.cpuCount(CpuSet.parse(allowed))).isEqualTo(cpus);
+        assertThat(topology.coreCount(CpuSet.parse(allowed))).isEqualTo(cores);
+    }
+
+    @Test
+    void shouldPreferACoreOfAnotherSocketToAnSmtSibling() {
+        CpuTopology topology =
+                sysfs().cores(8, 2, core -> core / 4, core -> core / 4).topology();
+        CpuSet allowed = CpuSet.parse("0-15");
+        CpuPlacement placement = CpuPlacement.choose("auto", "auto", allowed, topology);
+
+        assertThat(placement.spareCpus(true, allowed, topology)).startsWith(3, 4, 6);
+        assertThat(placement.spareCpus(false, allowed, topology)).startsWith(0, 5, 7);
     }
 
     private SyntheticSysfs sysfs() {

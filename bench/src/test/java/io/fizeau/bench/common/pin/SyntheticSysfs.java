@@ -43,7 +43,7 @@ final class SyntheticSysfs {
     /** Writes a file under {@code /sys/devices}. */
     SyntheticSysfs write(String path, Object content) {
         try {
-            Path file = root.resolve("sys/devices").resolve(path);
+            Path file = root.resolve("sys/devices").resolve(path).normalize();
             Files.createDirectories(file.getParent());
             Files.writeString(file, content + "\n");
             return this;

@@ -29,8 +29,8 @@ class DiagnosticsTest {
         "/dev/shm, devShmFreeBytes, 67108864, WARN",
         "huge pages, transparentHugePages, always, WARN",
         "congestion control, congestionControl, bbr, WARN",
-        "net.core.rmem_max, maxReceiveBuffer, 212992, WARN",
-        "net.core.rmem_max, maxReceiveBuffer, 4194304, OK"
+        "max receive buffer, maxReceiveBuffer, 212992, WARN",
+        "max receive buffer, maxReceiveBuffer, 4194304, OK"
     })
     void shouldReportLevelAndAdvice(String subject, String key, String value, DiagnosticLevel level) {
         Map<String, String> host = new HashMap<>(Map.of("availableProcessors", "8"));

@@ -7,6 +7,7 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -97,7 +98,7 @@ public final class LoadBalancingLoop implements AutoCloseable {
             throw e;
         }
         this.poller = new NodePoller(transport, node, threadFactory, false);
-        this.idleStrategy = poller.newIdleStrategy();
+        this.idleStrategy = poller.idleMode().newStrategy();
         try {
             for (int i = 0; i < serverCount; i++) {
                 connect(i);
@@ -293,5 +294,9 @@ public final class LoadBalancingLoop implements AutoCloseable {
                 }
             }
         }
+    }
+
+    IdleMode idleMode() {
+        return poller.idleMode();
     }
 }

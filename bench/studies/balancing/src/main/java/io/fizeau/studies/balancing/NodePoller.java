@@ -1,5 +1,7 @@
 package io.fizeau.studies.balancing;
 
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.CommonOptions;
@@ -43,8 +45,8 @@ final class NodePoller {
         this.isPolledPerConnection =
                 !usesInternalThreads && transport.guarantees().ioModel().isThreadPerConnection();
         this.isPolledByLoop = !usesInternalThreads && !isPolledPerConnection;
-        // Do not spin if receiver threads need the CPUs. Evaluated here because a pinned thread would see only one CPU.
-        this.canSpin = isPolledByLoop && Runtime.getRuntime().availableProcessors() > 1;
+        // Do not spin if receiver threads need the CPUs.
+        this.canSpin = isPolledByLoop && CpuTopology.ofThisHost().cpuCount(CpuAffinity.allowed()) > 1;
         if (isPolledPerConnection && isServer) {
             // Accepts new connections.
             threadFactory
@@ -80,9 +82,9 @@ final class NodePoller {
         }
     }
 
-    /** Returns a new idle strategy for the caller's loop. */
-    IdleStrategy newIdleStrategy() {
-        return (canSpin ? IdleMode.SPIN : IdleMode.SLEEP).newStrategy();
+    /** Returns how the caller's loop waits. */
+    IdleMode idleMode() {
+        return canSpin ? IdleMode.SPIN : IdleMode.SLEEP;
     }
 
     /** Polls the node if the caller's loop drives it, and returns the work count. Must be called repeatedly. */

@@ -99,7 +99,7 @@ final class SimulatedServers implements ServerPool {
     }
 
     private void serve() {
-        final IdleStrategy idleStrategy = poller.newIdleStrategy();
+        final IdleStrategy idleStrategy = poller.idleMode().newStrategy();
         while (isRunning) {
             int workCount = poller.poll();
             final long nowNs = System.nanoTime();

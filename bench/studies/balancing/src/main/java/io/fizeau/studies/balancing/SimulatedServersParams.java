@@ -109,6 +109,7 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
                 error -> System.err.println(TransportException.messageOf(error)));
         final ForkReport report = new ForkReport();
         report.putAll(loop.serverNotes());
+        report.put("clientWaits", loop.idleMode().name().toLowerCase(Locale.ROOT));
         report.write();
         placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));
     }

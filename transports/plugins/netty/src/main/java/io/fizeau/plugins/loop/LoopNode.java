@@ -10,6 +10,8 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.NodeContext;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -79,6 +81,13 @@ public abstract class LoopNode extends CallbackNode {
 
     /** Registers a connection and starts to connect it, without blocking. */
     protected abstract Connection startConnect(HostPort address, ConnectionHandler handler);
+
+    /** Requests the size of a socket buffer, unless it is 0. */
+    protected static void setBuffer(final Channel channel, final ChannelOption<Integer> buffer, final int bytes) {
+        if (bytes > 0) {
+            channel.config().setOption(buffer, bytes);
+        }
+    }
 
     /** Releases what the subclass holds, while the event loop still runs. The default does nothing. */
     protected void beforeLoopCloses() {}

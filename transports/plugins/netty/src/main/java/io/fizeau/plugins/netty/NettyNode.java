@@ -41,12 +41,6 @@ final class NettyNode extends LoopNode {
         setBuffer(channel, ChannelOption.SO_RCVBUF, options.get(SocketOptions.RECEIVE_BUFFER));
     }
 
-    private static void setBuffer(final Channel channel, final ChannelOption<Integer> buffer, final int bytes) {
-        if (bytes > 0) {
-            channel.config().setOption(buffer, bytes);
-        }
-    }
-
     @Override
     protected Listener bind(final InetSocketAddress address, final ConnectionHandler handler) throws IOException {
         final ChannelListener listener = new ChannelListener(this);

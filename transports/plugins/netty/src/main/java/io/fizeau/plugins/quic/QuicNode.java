@@ -35,8 +35,6 @@ final class QuicNode extends LoopNode {
     /** Fits an MTU of 1,500 bytes, also with IPv6. The library's default is QUIC's minimum of 1,200 bytes. */
     static final int MAX_DATAGRAM_BYTES = 1452;
 
-    private static final int SOCKET_BUFFER_BYTES = 2 << 20;
-
     private static final int MAX_GSO_SEGMENTS = 10;
 
     private static final int KEEP_ALIVES_PER_LIVENESS = 5;
@@ -102,8 +100,8 @@ final class QuicNode extends LoopNode {
 
     private Channel newSocket() {
         final Channel socket = settings().io().newDatagramChannel();
-        socket.config().setOption(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES);
-        socket.config().setOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES);
+        setBuffer(socket, ChannelOption.SO_RCVBUF, quic.receiveBufferBytes());
+        setBuffer(socket, ChannelOption.SO_SNDBUF, quic.sendBufferBytes());
         return socket;
     }
 

@@ -14,6 +14,8 @@ record QuicSettings(
         int streamCount,
         int windowBytes,
         int streamWindowBytes,
+        int receiveBufferBytes,
+        int sendBufferBytes,
         String congestionControl,
         boolean usesGso,
         Duration liveness) {}

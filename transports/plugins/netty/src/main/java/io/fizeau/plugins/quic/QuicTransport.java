@@ -54,6 +54,8 @@ public final class QuicTransport extends LoopTransport {
                     MAX_WINDOW_BYTES,
                     "initial flow control window of each stream, 0 for an equal share of windowBytes")
             .relieving(Relief.WINDOW);
+    private static final Option<Integer> RECEIVE_BUFFER = StandardOptions.receiveBuffer(2 << 20);
+    private static final Option<Integer> SEND_BUFFER = StandardOptions.sendBuffer(2 << 20);
     private static final Option<QuicCongestionControl> CONGESTION_CONTROL =
             Option.choice("cc", QuicCongestionControl.class, QuicCongestionControl.CUBIC, "congestion control");
     private static final Option<Boolean> GSO = Option.flag(
@@ -77,7 +79,15 @@ public final class QuicTransport extends LoopTransport {
     public List<Option<?>> options() {
         final List<Option<?>> options = new ArrayList<>(List.of(STREAMS));
         options.addAll(super.options());
-        options.addAll(List.of(WINDOW, STREAM_WINDOW, CONGESTION_CONTROL, GSO, LIVENESS, KeyDirectory.KEYS));
+        options.addAll(List.of(
+                WINDOW,
+                STREAM_WINDOW,
+                RECEIVE_BUFFER,
+                SEND_BUFFER,
+                CONGESTION_CONTROL,
+                GSO,
+                LIVENESS,
+                KeyDirectory.KEYS));
         return List.copyOf(options);
     }
 
@@ -113,7 +123,7 @@ public final class QuicTransport extends LoopTransport {
                 NativeLibrary.availability(
                         "Netty's native QUIC library",
                         Quic.unavailabilityCause(),
-                        "it needs Linux with glibc, on x86-64 or ARM64"),
+                        "it needs macOS or Linux with glibc, on x86-64 or ARM64"),
                 super.availability(settings))) {
             if (!part.isAvailable()) {
                 return part;
@@ -157,6 +167,8 @@ public final class QuicTransport extends LoopTransport {
                         settings.get(STREAMS),
                         resolve(settings).get(WINDOW),
                         streamWindowBytes(settings),
+                        settings.get(RECEIVE_BUFFER),
+                        settings.get(SEND_BUFFER),
                         settings.get(CONGESTION_CONTROL).name(),
                         settings.get(GSO),
                         settings.get(LIVENESS)),

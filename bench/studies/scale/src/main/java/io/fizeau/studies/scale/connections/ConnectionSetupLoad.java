@@ -7,6 +7,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.CloseReason;
@@ -192,7 +193,9 @@ public final class ConnectionSetupLoad implements AutoCloseable {
                         && reason == CloseReason.UNREACHABLE
                         && connectionCount >= MIN_EPHEMERAL_PORTS
                 ? "; this host may have run out of local ports: a closed connection keeps its port in TIME_WAIT"
-                        + " for a minute (sysctl net.ipv4.ip_local_port_range, net.ipv4.tcp_tw_reuse)"
+                        + (HostPlatform.isLinux()
+                                ? " for a minute (sysctl net.ipv4.ip_local_port_range, net.ipv4.tcp_tw_reuse)"
+                                : " (sysctl net.inet.ip.portrange, net.inet.tcp.msl)")
                 : "";
     }
 }

@@ -8,6 +8,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.transport.CloseReason;
@@ -74,7 +75,11 @@ class ConnectionSetupLoadTest {
     void shouldHintAtPortExhaustionAfterManyConnections() {
         Address address = HostPort.loopback();
         assertThat(ConnectionSetupLoad.portExhaustionHint(address, CloseReason.UNREACHABLE, 30_000))
-                .contains("local port", "net.ipv4.ip_local_port_range", "net.ipv4.tcp_tw_reuse");
+                .contains(
+                        "local port",
+                        HostPlatform.isLinux()
+                                ? "net.ipv4.ip_local_port_range, net.ipv4.tcp_tw_reuse"
+                                : "net.inet.ip.portrange");
         assertThat(ConnectionSetupLoad.portExhaustionHint(address, CloseReason.UNREACHABLE, 10))
                 .isEmpty();
         assertThat(ConnectionSetupLoad.portExhaustionHint(address, CloseReason.PEER_CLOSED, 30_000))

@@ -1,20 +1,29 @@
-package io.fizeau.bench.common.host;
+package io.fizeau.bench.agent;
 
-import io.fizeau.core.host.HostFiles;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * Reads HotSpot's performance counters from {@code /tmp/hsperfdata_<user>/<pid>}, as jstat does. They are not
- * available through the JVM's in-process diagnostic commands. Stateless.
+ * A live view of a JVM's performance counters in {@code hsperfdata_<user>/<pid>}, which jstat also reads. Thread-safe.
  *
  * @implNote The layout is version 2.0 of HotSpot's {@code perfMemory.hpp}, unchanged since JDK 5.
  */
-final class HotSpotPerfCounters {
-    private static final String DIRECTORY = "/tmp";
+public final class HotSpotPerfCounters {
+    /** The time at safepoints. */
+    public static final String SAFEPOINT_TIME = "sun.rt.safepointTime";
+
+    /** The duration of the JIT compilations that have finished. */
+    static final String COMPILATION_TIME = "java.ci.totalTime";
+
+    private static final String TICKS_PER_SECOND = "sun.os.hrt.frequency";
+    private static final double NS_PER_SECOND = 1e9;
     private static final String PREFIX = "hsperfdata_";
     private static final int MAGIC = 0xcafec0c0;
     private static final int BYTE_ORDER_OFFSET = 4;
@@ -30,24 +39,42 @@ final class HotSpotPerfCounters {
     private static final int ENTRY_HEADER_BYTES = 20;
     private static final byte TYPE_LONG = 'J';
 
-    private HotSpotPerfCounters() {}
+    private final ByteBuffer file;
+    private final Map<String, Integer> offsets;
 
-    /** Returns the numeric counters of a process, or an empty map if it has no file. */
-    static Map<String, Long> read(final HostFiles files, final long pid) {
-        for (final String name : files.listNames(DIRECTORY)) {
-            if (name.startsWith(PREFIX)) {
-                final byte[] bytes = files.readBytes(DIRECTORY + '/' + name + '/' + pid);
-                if (bytes.length > 0) {
-                    return parse(ByteBuffer.wrap(bytes));
-                }
-            }
-        }
-        return Map.of();
+    HotSpotPerfCounters(final ByteBuffer file) {
+        this.file = file;
+        this.offsets = findOffsets(file);
     }
 
-    /** Parses a counter file. Returns an empty map if the format is not recognised. */
-    static Map<String, Long> parse(final ByteBuffer file) {
-        final Map<String, Long> counters = new HashMap<>();
+    /** Maps the counters of a process. It has none if it is not HotSpot, or runs with {@code -XX:-UsePerfData} or {@code -XX:+PerfDisableSharedMem}. */
+    public static HotSpotPerfCounters of(final long pid) {
+        // HotSpot uses /tmp on Linux, and the user's temporary directory on macOS.
+        for (final String parent : List.of(
+                "/tmp", System.getProperty("java.io.tmpdir"), System.getenv().getOrDefault("TMPDIR", "/tmp"))) {
+            final Path path = Path.of(parent, PREFIX + System.getProperty("user.name"), Long.toString(pid));
+            try (FileChannel channel = FileChannel.open(path)) {
+                return new HotSpotPerfCounters(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()));
+            } catch (final IOException ignored) {
+                // It may be in the next directory.
+            }
+        }
+        return new HotSpotPerfCounters(ByteBuffer.allocate(0));
+    }
+
+    /** Returns the current value of a timer in nanoseconds; NaN if the JVM lacks it. Does not allocate. */
+    public double timeNs(final String name) {
+        return value(name) * (NS_PER_SECOND / value(TICKS_PER_SECOND));
+    }
+
+    private double value(final String name) {
+        final Integer offset = offsets.get(name);
+        return offset == null ? Double.NaN : file.getLong(offset);
+    }
+
+    /** Returns the offset of each numeric counter by its name; none if the format is not recognised. */
+    private static Map<String, Integer> findOffsets(final ByteBuffer file) {
+        final Map<String, Integer> counters = new HashMap<>();
         file.order(ByteOrder.BIG_ENDIAN);
         if (file.limit() < HEADER_BYTES || file.getInt(0) != MAGIC || file.get(MAJOR_VERSION_OFFSET) != MAJOR_VERSION) {
             return counters;
@@ -69,7 +96,7 @@ final class HotSpotPerfCounters {
             }
             if (file.get(entryOffset + TYPE_OFFSET) == TYPE_LONG
                     && file.getInt(entryOffset + VECTOR_LENGTH_OFFSET) == 0) {
-                counters.put(readCString(file, nameOffset), file.getLong(dataOffset));
+                counters.put(readCString(file, nameOffset), dataOffset);
             }
             entryOffset += length;
         }
