@@ -14,4 +14,4 @@ perSuite:
     jmh: -w 100ms -r 600ms -p pattern=gap,tail
     perLink: # the first of these link emulators that this host has
       tun: {}
-      udp-proxy: {transports: [arq-selective, arq-nak]} # carries neither TCP nor Aeron
+      udp-proxy: {transports: [aeron-udp, arq-selective]} # carries no TCP

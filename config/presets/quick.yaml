@@ -30,7 +30,7 @@ perSuite:
     jmh: -w 100ms -r 1s # -w turns off the adaptive warm-up
     perLink: # the first of these link emulators that this host has
       tun: {}
-      udp-proxy: {transports: [arq-go-back-n, arq-selective, arq-nak, arq-fec]}
+      udp-proxy: {transports: [aeron-udp, arq-go-back-n, arq-selective, arq-nak, arq-fec]}
   competing:
     transports: [tcp-nio, aeron-udp, 'aeron-udp?windowBytes=128k', 'aeron-udp?windowBytes=128k&cc=cubic']
     impair: delay=10ms:rate=20mbit:queue=50k # the queue holds one bandwidth-delay product

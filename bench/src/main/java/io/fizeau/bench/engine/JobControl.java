@@ -2,10 +2,10 @@ package io.fizeau.bench.engine;
 
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
-import io.fizeau.core.host.HostPlatform;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -13,9 +13,6 @@ import java.util.function.Supplier;
 
 /** Stops and resumes child processes, and detects when the user suspends this process with Ctrl-Z. Thread-safe. */
 public final class JobControl {
-    // These signal numbers apply to all Linux architectures except Alpha, MIPS, PA-RISC and SPARC.
-    private static final int SIGCONT = 18;
-    private static final int SIGSTOP = 19;
 
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final AtomicInteger SUSPENSION_COUNT = new AtomicInteger();
@@ -23,7 +20,9 @@ public final class JobControl {
 
     private static volatile boolean isShuttingDown; // Set by the shutdown hook.
 
-    private static final boolean IS_AVAILABLE = loadLibC();
+    private static final Optional<JobSignals> SIGNALS = JobSignals.of(
+                    System.getProperty("os.name"), System.getProperty("os.arch"))
+            .filter(signals -> loadLibC());
 
     static {
         installSignalHandler("CONT", () -> {
@@ -42,18 +41,18 @@ public final class JobControl {
     private JobControl() {}
 
     /** Returns whether processes can be stopped on this platform. */
-    static boolean isAvailable() {
-        return IS_AVAILABLE;
+    public static boolean isAvailable() {
+        return SIGNALS.isPresent();
     }
 
     /** Sends SIGSTOP. The caller must have started the process, and must not have reaped it. */
     static void stop(final ProcessHandle process) {
-        signal(process, SIGSTOP);
+        SIGNALS.ifPresent(signals -> LibC.kill((int) process.pid(), signals.stop()));
     }
 
     /** Sends SIGCONT. The caller must have started the process, and must not have reaped it. */
     static void resume(final ProcessHandle process) {
-        signal(process, SIGCONT);
+        SIGNALS.ifPresent(signals -> LibC.kill((int) process.pid(), signals.resume()));
     }
 
     /** Returns a number that changes whenever this process is suspended or continued. */
@@ -93,18 +92,9 @@ public final class JobControl {
         }
     }
 
-    private static void signal(final ProcessHandle process, final int signal) {
-        if (IS_AVAILABLE) {
-            LibC.kill((int) process.pid(), signal);
-        }
-    }
-
     private static boolean loadLibC() {
         try {
-            return HostPlatform.isLinux()
-                    && !Platform.isMIPS()
-                    && !Platform.isSPARC()
-                    && LibC.kill((int) ProcessHandle.current().pid(), 0) == 0;
+            return LibC.kill((int) ProcessHandle.current().pid(), 0) == 0;
         } catch (final LinkageError e) {
             return false;
         }

@@ -16,7 +16,7 @@ public final class ProcessReaper implements AutoCloseable {
      * processes in the last list.
      */
     private static final String SCRIPT = """
-            trap '' INT HUP
+            trap '' INT HUP TERM
             pids=
             while read -r line; do pids=$line; done
             kill -TERM $pids

@@ -70,10 +70,6 @@ final class ScenarioRunner implements AutoCloseable {
         this.isStopped = isStopped;
         this.spareGroups = new SpareGroups(writer);
         unsliceableReasons.putAll(schedule.unslicedReasons());
-        if (!JobControl.isAvailable()) {
-            schedule.slicedRows()
-                    .forEach(row -> unsliceableReasons.put(row, "processes cannot be stopped on this platform"));
-        }
     }
 
     /**

@@ -3,7 +3,6 @@ package io.fizeau.bench.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.fizeau.bench.HostRequirements;
 import io.fizeau.bench.coordinator.progress.PlainProgress;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -43,7 +42,6 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,11 +60,6 @@ class EngineTest {
 
     @TempDir
     Path directory;
-
-    @BeforeEach
-    void requireJobControl() {
-        HostRequirements.assumeLinux();
-    }
 
     @AfterEach
     void checkThatNothingIsLeftRunning() {

@@ -1,11 +1,17 @@
 package io.fizeau.transports.aeron;
 
+import static io.fizeau.transports.socket.AeronConnect.MAGIC;
+import static io.fizeau.transports.socket.AeronConnect.MESSAGE_BYTES;
+import static io.fizeau.transports.socket.AeronConnect.PORT_OFFSET;
+import static io.fizeau.transports.socket.AeronConnect.TYPE_OFFSET;
+
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.fizeau.transports.socket.AeronConnect;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -35,7 +41,7 @@ final class AeronHandshakeCodec implements ControlledFragmentHandler {
         /** No message has arrived yet. */
         NONE(0),
         /** A client's connection request. */
-        CONNECT(1),
+        CONNECT(AeronConnect.TYPE),
         /** A server's response. */
         ACCEPT(2),
         /** A message that violates the protocol. */
@@ -48,13 +54,10 @@ final class AeronHandshakeCodec implements ControlledFragmentHandler {
         }
     }
 
-    private static final long MAGIC = 0x0001_5541_455a_4946L; // "FIZEAU", version 1
-    private static final int TYPE_OFFSET = 8;
     private static final int TOKEN_OFFSET = 12;
-    private static final int PORT_OFFSET = 20;
+
     private static final int STREAM_ID_OFFSET = 24;
-    private static final int MESSAGE_BYTES = 32;
-    private static final int MAX_PORT = 65_535;
+
     static final long CLOSE_MARKER = 0x4559_4244_4f4f_47L; // "GOODBYE"
     static final long END_MARKER = 0x444e_45L; // "END"
     private static final byte NO_FLAGS = 0;
@@ -128,7 +131,7 @@ final class AeronHandshakeCodec implements ControlledFragmentHandler {
             port = fragment.getInt(offset + PORT_OFFSET, ByteOrder.LITTLE_ENDIAN);
             streamId = fragment.getInt(offset + STREAM_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
             final int code = fragment.getInt(offset + TYPE_OFFSET, ByteOrder.LITTLE_ENDIAN);
-            if (code == AeronHandshakeType.CONNECT.code && port >= 0 && port <= MAX_PORT) {
+            if (AeronConnect.isAt(fragment, offset, length)) {
                 type = AeronHandshakeType.CONNECT;
             } else if (code == AeronHandshakeType.ACCEPT.code) {
                 type = AeronHandshakeType.ACCEPT;

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The counters and status of a link since its impairment was applied. Immutable.
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param impairment the impairment in text form, including the seed.
  * @param toServer the counters from client to server.
  * @param toClient the counters from server to client.
- * @param unscheduledDrops the number of packets dropped by the emulator itself, not by the impairment.
+ * @param unscheduledDrops the number of packets dropped by the emulator itself, not by the impairment; empty if unknown.
  * @param tcp the TCP route parameters, read back from the kernel.
  * @param error the link's error message, or empty.
  * @param details further notes by name.
@@ -25,12 +26,15 @@ public record LinkReport(
         String impairment,
         PathCounts toServer,
         PathCounts toClient,
-        long unscheduledDrops,
+        OptionalLong unscheduledDrops,
         String tcp,
         String error,
         Map<String, String> details) {
     /** The verdict of a link that applied its impairment correctly. */
     public static final String VERDICT_OK = "ok";
+
+    /** The detail that says how the user can prevent unscheduled drops, if the link knows a way. */
+    public static final String DROP_REMEDY = "dropRemedy";
 
     /** The maximum mean delay error as a fraction of the configured delay. */
     public static final double DELAY_TOLERANCE = 0.10;
@@ -67,11 +71,13 @@ public record LinkReport(
             return new LinkValidity(
                     LinkStatus.BYPASSED, "no packet crossed the link: the measured traffic bypassed it");
         }
-        final long unscheduledLosses = unscheduledDrops + toServer.lostByOverflow() + toClient.lostByOverflow();
+        final long unscheduledLosses =
+                unscheduledDrops.orElse(0) + toServer.lostByOverflow() + toClient.lostByOverflow();
         if (unscheduledLosses > 0) {
             return new LinkValidity(
                     LinkStatus.UNSCHEDULED_LOSS,
-                    unscheduledLosses + " packets were lost outside the schedule: the link could not keep up");
+                    unscheduledLosses + " packets were lost outside the schedule: the link could not keep up"
+                            + (details.containsKey(DROP_REMEDY) ? "; " + details.get(DROP_REMEDY) : ""));
         }
         final Impairment configuredImpairment = Impairment.parse(impairment);
         return delayError("to the server", configuredImpairment.toServer(), toServer)
@@ -88,7 +94,7 @@ public record LinkReport(
         notes.put("link.verdict", verdict());
         notes.put("impairment", impairment);
         notes.put("link.tcp", tcp);
-        notes.put("link.unscheduled", Long.toString(unscheduledDrops));
+        unscheduledDrops.ifPresent(count -> notes.put("link.unscheduled", Long.toString(count)));
         toServer.toMap().forEach((name, count) -> notes.put("link.toServer." + name, Long.toString(count)));
         toClient.toMap().forEach((name, count) -> notes.put("link.toClient." + name, Long.toString(count)));
         details.forEach((name, text) -> notes.put("link." + name, text));

@@ -119,7 +119,7 @@ class LinkIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"tun, tcp-nio", "tun, aeron-udp", "nft, tcp-nio", "nft, aeron-udp"})
+    @CsvSource({"tun, tcp-nio", "tun, aeron-udp", "nft, tcp-nio", "nft, aeron-udp", "udp-proxy, aeron-udp"})
     void shouldCarryTransportsBothWays(final String kind, final String transport) throws Exception {
         HostAssumptions.assumeLink(kind);
         final Map<String, String> results = LinkTestProcess.run(transport, kind, "none", "1000");

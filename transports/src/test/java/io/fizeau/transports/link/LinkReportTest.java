@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.transports.link.impair.PathCounts;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class LinkReportTest {
@@ -17,7 +18,16 @@ class LinkReportTest {
     @Test
     void shouldDetectBypassedLink() {
         assertThat(report(PathCounts.ZERO, 0, "").verdict()).startsWith("no packet crossed the link");
-        assertThat(new LinkReport("tun", "none", PathCounts.ZERO, PathCounts.ZERO, 0, "system", "", Map.of()).verdict())
+        assertThat(new LinkReport(
+                                "tun",
+                                "none",
+                                PathCounts.ZERO,
+                                PathCounts.ZERO,
+                                OptionalLong.of(0),
+                                "system",
+                                "",
+                                Map.of())
+                        .verdict())
                 .isEqualTo(LinkReport.VERDICT_OK);
     }
 
@@ -37,7 +47,8 @@ class LinkReportTest {
     @Test
     void shouldNotCheckDelayOfRateLimitAlone() {
         final PathCounts late = counts(0, 11_000, 2_000);
-        assertThat(new LinkReport("tun", "rate=50mbit", late, late, 0, "system", "", Map.of()).verdict())
+        assertThat(new LinkReport("tun", "rate=50mbit", late, late, OptionalLong.of(0), "system", "", Map.of())
+                        .verdict())
                 .isEqualTo(LinkReport.VERDICT_OK);
     }
 
@@ -59,7 +70,14 @@ class LinkReportTest {
 
     private static LinkReport report(final PathCounts toServer, final long unscheduled, final String error) {
         return new LinkReport(
-                "tun", "delay=1ms", toServer, PathCounts.ZERO, unscheduled, "system", error, Map.of("overruns", "5"));
+                "tun",
+                "delay=1ms",
+                toServer,
+                PathCounts.ZERO,
+                OptionalLong.of(unscheduled),
+                "system",
+                error,
+                Map.of("overruns", "5"));
     }
 
     private static PathCounts counts(final long overflow, final long intendedNs, final long lateNs) {

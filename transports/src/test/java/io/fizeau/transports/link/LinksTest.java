@@ -38,7 +38,7 @@ class LinksTest {
         "tun, aeron-ipc, sends no packets",
         "nft, inproc, sends no packets",
         "udp-proxy, inproc, sends no packets",
-        "udp-proxy, aeron-udp, separate port",
+        "udp-proxy, aeron-udp?group=mdc, would bypass",
         "udp-proxy, tcp-nio+crc32c, byte stream",
         "udp-proxy, tcp-blocking, byte stream"
     })
@@ -51,7 +51,13 @@ class LinksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tun, tcp-nio", "tun, aeron-udp?termLength=4m", "nft, tcp-blocking", "nft, aeron-udp"})
+    @CsvSource({
+        "tun, tcp-nio",
+        "tun, aeron-udp?termLength=4m",
+        "nft, tcp-blocking",
+        "nft, aeron-udp",
+        "udp-proxy, aeron-udp"
+    })
     void shouldAcceptTransportsThatSendPackets(final String link, final String transport) {
         assertThat(Links.named(link).unsupportedReason(Impairment.parse("loss=1%"), transport))
                 .isEmpty();

@@ -5,6 +5,7 @@ import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.PathCounts;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /** A baseline link that uses loopback without impairment. */
 final class LoopbackLink implements Link {
@@ -22,7 +23,8 @@ final class LoopbackLink implements Link {
 
     @Override
     public LinkReport report() {
-        return new LinkReport("plain", "none", PathCounts.ZERO, PathCounts.ZERO, 0, "system", "", Map.of());
+        return new LinkReport(
+                "plain", "none", PathCounts.ZERO, PathCounts.ZERO, OptionalLong.of(0), "system", "", Map.of());
     }
 
     @Override

@@ -40,6 +40,7 @@ import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.source.PreparedVariant;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.coordinator.sweep.SweepPlan;
+import io.fizeau.bench.engine.JobControl;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.Schedule;
@@ -134,7 +135,11 @@ record PlanPrinter(RunContext context) implements RunListener {
                 + ", about " + NumberFormats.estimate(schedule.estimatedDuration()) + "; seed " + schedule.seed());
         if (!plan.policy().isSliced()) {
             println("Method: " + SlicePlan.NONE.description()
-                    + (experiment.get(NO_SLICES) ? " (--no-slices)" : " (for the tail percentile of --metric)"));
+                    + (experiment.get(NO_SLICES)
+                            ? " (--no-slices)"
+                            : JobControl.isAvailable()
+                                    ? " (for the tail percentile of --metric)"
+                                    : " (this system cannot stop processes)"));
         } else if (plan.rows() instanceof SuitePlan rows) {
             println("Method: " + rows.slices().description());
         }

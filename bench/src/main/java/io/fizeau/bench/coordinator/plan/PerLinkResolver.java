@@ -59,7 +59,7 @@ public final class PerLinkResolver {
     }
 
     private String preferredLink(final SuiteSettings settings) {
-        final List<String> reasons = new ArrayList<>();
+        final Map<String, String> reasons = new LinkedHashMap<>();
         for (final LinkKind link : Links.all()) {
             final boolean isListed = settings.perLink().containsKey(link.name());
             if (!isListed && !reasons.isEmpty()) {
@@ -70,15 +70,28 @@ public final class PerLinkResolver {
                 if (!reasons.isEmpty()) {
                     notesBySuite.put(
                             settings.suite(),
-                            settings.suite() + " measures only what link " + link.name()
-                                    + " supports; for the rest, enable " + String.join("; ", reasons));
+                            note(
+                                    settings,
+                                    link.name(),
+                                    reasons.entrySet().iterator().next()));
                 }
                 return link.name();
             }
             if (isListed) {
-                reasons.add(link.name() + ": " + availability.reason());
+                reasons.put(link.name(), availability.reason());
             }
         }
         return "";
+    }
+
+    /** Names the transports that only the first choice would measure, and why this host lacks that emulator. */
+    private static String note(
+            final SuiteSettings settings, final String usedLink, final Map.Entry<String, String> firstChoice) {
+        final List<String> omitted =
+                new ArrayList<>(settings.onLink(firstChoice.getKey()).transports());
+        omitted.removeAll(settings.onLink(usedLink).transports());
+        return settings.suite() + " uses the link " + usedLink + ", and "
+                + (omitted.size() == 1 ? omitted.get(0) : "the rest") + " needs the link " + firstChoice.getKey() + ": "
+                + firstChoice.getValue();
     }
 }

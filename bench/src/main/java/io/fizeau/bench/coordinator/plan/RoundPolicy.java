@@ -40,7 +40,9 @@ public record RoundPolicy(int rounds, Optional<Duration> timeLimit, boolean isSl
 
         final boolean isOpenEnded = !hasRounds
                 && (experiment.has(PRECISION) || !experiment.declaredVariants().isEmpty() || preset.isSequential());
-        final boolean isSliced = !experiment.get(NO_SLICES) && !needsUnslicedTail(experiment);
+        final boolean isSliced = !experiment.get(NO_SLICES)
+                && !needsUnslicedTail(experiment)
+                && host.canStopProcesses().getAsBoolean();
         if (isOpenEnded && !experiment.isReplicated()) {
             final Duration timeLimit = experiment.has(TIME_LIMIT) ? experiment.get(TIME_LIMIT) : preset.timeLimit();
             return new RoundPolicy(Verdict.MIN_ROUNDS, Optional.of(timeLimit), isSliced);

@@ -7,6 +7,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.plan.HostCapabilities;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.source.DispatchSettings;
+import io.fizeau.bench.engine.JobControl;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.LinkClient;
 import io.fizeau.transports.link.LinkKind;
@@ -28,6 +29,7 @@ final class HostInspector {
         return new HostCapabilities(
                 HostInspector::availability,
                 () -> NetworkNamespace.isInside() ? Availability.available() : NetworkNamespace.availability(),
+                JobControl::isAvailable,
                 dispatch.controlSocket()
                         .map(socket -> new LinkClient(socket).hosts())
                         .orElse(List.of()),

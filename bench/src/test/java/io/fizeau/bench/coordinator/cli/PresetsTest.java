@@ -8,6 +8,7 @@ import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Presets;
 import io.fizeau.bench.coordinator.plan.HostCapabilities;
 import io.fizeau.bench.coordinator.plan.Plans;
+import io.fizeau.bench.coordinator.plan.SlicePlan;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
@@ -67,7 +68,7 @@ class PresetsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"tun | tcp-nio,aeron-udp | delay=10ms", "udp-proxy | arq-selective,arq-nak | delay=10ms"})
+            value = {"tun | tcp-nio,aeron-udp | delay=10ms", "udp-proxy | aeron-udp,arq-selective | delay=10ms"})
     void shouldAdaptTheDefaultRunToTheLinkEmulator(String link, String transports, String impairment) {
         assertThat(plan(Presets.OVERVIEW, "", link).rows())
                 .filteredOn(row -> row.params().containsKey("impair"))
@@ -91,6 +92,7 @@ class PresetsTest {
                     throw new AssertionError("checked " + kind.name());
                 },
                 Availability::available,
+                () -> true,
                 List.of(),
                 "");
 
@@ -170,8 +172,17 @@ class PresetsTest {
         HostCapabilities host = new HostCapabilities(
                 kind -> kind.name().equals(link) ? Availability.available() : Availability.unavailable("absent"),
                 Availability::available,
+                () -> true,
                 List.of(),
                 "");
         return Plans.plan(Plans.experiment(Presets.read(name), suites, Plans.settings("", "", "", "")), host);
+    }
+
+    @Test
+    void shouldPlanNoSlicesOnAHostThatCannotStopProcesses() {
+        HostCapabilities host = new HostCapabilities(
+                kind -> Availability.available(), Availability::available, () -> false, List.of(), "");
+
+        assertThat(Plans.plan(Experiment.ofSuites(), host).slices()).isEqualTo(SlicePlan.NONE);
     }
 }

@@ -33,7 +33,7 @@ public final class Plans {
 
     /** A single host that has every link emulator. */
     public static final HostCapabilities HOST =
-            new HostCapabilities(link -> Availability.available(), Availability::available, List.of(), "");
+            new HostCapabilities(link -> Availability.available(), Availability::available, () -> true, List.of(), "");
 
     private Plans() {}
 

@@ -15,27 +15,27 @@ class RecoveryTimeIT extends DifferentialCases {
 
     @Override
     Map<String, Executable> fixedCases() {
-        return Map.of("high-rate", () -> check("aeron-udp", "delay=10ms", 256, 10_000, "gap"));
+        return Map.of(
+                "high-rate",
+                () -> check("aeron-udp", "--sizes 256 --rates 10000 --impair delay=10ms -- -p pattern=gap"));
     }
 
     @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
+        check(number % 2 == 0 ? "aeron-udp" : "tcp-nio", drawOptions(random));
+    }
+
+    static String drawOptions(SplittableRandom random) {
         // The rate gives Aeron a window that holds the load.
         String link = "delay=" + Math.round(500 * logUniform(random, 5, 200)) + "us:rate=1gbit:queue=1m";
         int messageBytes = (int) logUniform(random, 32, 16_384);
         int rate = (int) logUniform(random, 50, Math.min(5_000, MAX_BYTES_PER_SECOND / messageBytes));
-        check(
-                number % 2 == 0 ? "aeron-udp" : "tcp-nio",
-                link,
-                messageBytes,
-                rate,
-                random.nextInt(3) == 0 ? "tail" : "gap");
+        return "--sizes %s --rates %s --impair %s -- -p pattern=%s"
+                .formatted(messageBytes, rate, link, random.nextInt(3) == 0 ? "tail" : "gap");
     }
 
-    private void check(String transport, String link, int messageBytes, int rate, String pattern) throws Exception {
-        CommandResult result = fizeau(
-                "run --suites recovery --transports %s --sizes %s --rates %s --impair %s --pcap -- -p pattern=%s",
-                transport, messageBytes, rate, link, pattern);
+    private void check(String transport, String options) throws Exception {
+        CommandResult result = fizeau("run --suites recovery --transports %s --pcap %s", transport, options);
         double measuredMs = result.value("recovery:time") / 1e6;
         List<Double> timesMs = CapturedPacket.retransmissionTimesMs(CapturedPacket.read(result.folder()));
         // The first losses belong to the warm-up.

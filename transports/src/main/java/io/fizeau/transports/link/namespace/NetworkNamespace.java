@@ -2,6 +2,7 @@ package io.fizeau.transports.link.namespace;
 
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.transport.Availability;
 import java.io.IOException;
@@ -40,7 +41,7 @@ public final class NetworkNamespace {
      * namespace. Otherwise Aeron media drivers inside and outside the namespace would consider each other dead, and the
      * JVMs' hsperfdata files would collide.
      */
-    private static final String SETUP_SCRIPT = "mount -t tmpfs -o mode=1777 fizeau /dev/shm"
+    private static final String SETUP_SCRIPT = "PATH=$PATH:/usr/sbin:/sbin; mount -t tmpfs -o mode=1777 fizeau /dev/shm"
             + " && { perf=/tmp/hsperfdata_$(id -un); [ -d \"$perf\" ]"
             + " && mount -t tmpfs -o mode=755 fizeau \"$perf\"; } 2>/dev/null; ip link set lo up && exec \"$@\"";
 
@@ -62,16 +63,17 @@ public final class NetworkNamespace {
     /** Probes whether a namespace can be created. If not, the result has the reason and a remedy. */
     public static Availability availability() {
         if (!HostPlatform.isLinux()) {
-            return Availability.unavailable("network namespaces need Linux");
+            return Availability.unavailable("network namespaces need Linux: run Fizeau in a Linux VM");
         }
         for (final String program : List.of("setpriv", "unshare", "ip")) {
             if (SystemCommand.find(program).isEmpty()) {
-                return Availability.unavailable(program + " is not installed: apt-get install "
+                return Availability.unavailable(program + " is missing: install the package "
                         + (program.equals("ip") ? "iproute2" : "util-linux"));
             }
         }
         return probe(List.of("true"), "")
-                .map(error -> Availability.unavailable(describeFailure(error)))
+                .map(error -> Availability.unavailable(
+                        "cannot create a network namespace (" + error + "): " + remedy(HostFiles.ofThisHost())))
                 .orElse(Availability.available());
     }
 
@@ -196,13 +198,22 @@ public final class NetworkNamespace {
         }
     }
 
-    private static String describeFailure(final String error) {
-        if (error.startsWith("unshare:") && !hasAdminCapabilities()) {
-            return "user namespaces are disabled (" + error
-                    + "): run as root, or sysctl -w user.max_user_namespaces=10000 kernel.unprivileged_userns_clone=1"
-                    + " kernel.apparmor_restrict_unprivileged_userns=0";
+    /** Returns how the user of a host can allow namespaces. */
+    static String remedy(final HostFiles files) {
+        if (files.isContainer()) {
+            return "start the container with --privileged";
         }
-        return "cannot create a network namespace (" + error
-                + "): run as root, in a container with --privileged or --cap-add=SYS_ADMIN,NET_ADMIN";
+        final String setting;
+        if (files.readText("/proc/sys/kernel/apparmor_restrict_unprivileged_userns")
+                .equals("1")) {
+            setting = "kernel.apparmor_restrict_unprivileged_userns=0";
+        } else if (files.readText("/proc/sys/kernel/unprivileged_userns_clone").equals("0")) {
+            setting = "kernel.unprivileged_userns_clone=1";
+        } else if (files.readText("/proc/sys/user/max_user_namespaces").equals("0")) {
+            setting = "user.max_user_namespaces=10000";
+        } else {
+            return "run Fizeau as root";
+        }
+        return "run 'sudo sysctl -w " + setting + "'";
     }
 }

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -44,12 +45,13 @@ public final class NftKind implements LinkKind {
 
     @Override
     public Availability availability() {
-        if (SystemCommand.find("nft").isEmpty()) {
-            return Availability.unavailable("nft is not installed: apt-get install nftables");
-        }
+
         final Availability namespaceAvailability = NetworkNamespace.availability();
         if (!namespaceAvailability.isAvailable()) {
             return namespaceAvailability;
+        }
+        if (SystemCommand.find("nft").isEmpty()) {
+            return Availability.unavailable("nft is missing: install the package nftables");
         }
         return NetworkNamespace.probe(List.of("nft", "-f", "-"), String.join("", NftRules.scripts(PROBE_IMPAIRMENT)))
                 .map(error -> Availability.unavailable("nft is not available (" + error
@@ -162,7 +164,7 @@ public final class NftKind implements LinkKind {
                     impairment.text(),
                     counts(json, LinkDirection.TO_SERVER),
                     counts(json, LinkDirection.TO_CLIENT),
-                    ProcNet.backlogDrops() - baselineBacklogDrops,
+                    OptionalLong.of(ProcNet.backlogDrops() - baselineBacklogDrops),
                     routes.text(),
                     error,
                     Map.of(

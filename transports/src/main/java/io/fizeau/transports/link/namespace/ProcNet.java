@@ -2,18 +2,20 @@ package io.fizeau.transports.link.namespace;
 
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.ProtocolCounters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Reads network statistics and sets sysctls for this process's network namespace through /proc. Stateless. */
 public final class ProcNet {
     private static final Path DEVICES = Path.of("/proc/self/net/dev");
     private static final Path SNMP = Path.of("/proc/self/net/snmp");
     private static final Path SOFTNET = Path.of("/proc/net/softnet_stat");
-    private static final Path UDP_SOCKETS = Path.of("/proc/self/net/udp");
+    private static final String UDP_SOCKETS = "/proc/self/net/udp";
     private static final Path SYSCTL = Path.of("/proc/sys/net");
     private static final int TX_PACKETS_COLUMN = 9;
     private static final int TX_DROP_COLUMN = 11;
@@ -55,11 +57,13 @@ public final class ProcNet {
     }
 
     /**
-     * Returns the total receive buffer overflow drops of the UDP sockets bound to the given ports, or 0 if not
-     * available.
+     * Returns the total receive buffer overflow drops of the UDP sockets bound to the given ports, or empty if they are unknown.
      */
-    public static long udpDrops(final List<Integer> ports) {
-        return Files.isReadable(UDP_SOCKETS) ? udpDrops(readLines(UDP_SOCKETS), ports) : 0;
+    public static OptionalLong udpDrops(final List<Integer> ports) {
+        final String text = HostFiles.ofThisHost().readText(UDP_SOCKETS);
+        return HostFiles.isAvailable(text)
+                ? OptionalLong.of(udpDrops(text.lines().toList(), ports))
+                : OptionalLong.empty();
     }
 
     static long udpDrops(final List<String> lines, final List<Integer> ports) {

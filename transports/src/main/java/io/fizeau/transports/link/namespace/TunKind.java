@@ -4,6 +4,7 @@ import com.sun.jna.Native;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.CubicRoute;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -57,8 +59,15 @@ public final class TunKind implements LinkKind {
 
     @Override
     public Availability availability() {
+        final Availability namespaceAvailability = NetworkNamespace.availability();
+        if (!namespaceAvailability.isAvailable()) {
+            return namespaceAvailability;
+        }
         if (!Files.exists(DEVICE)) {
-            return Availability.unavailable("no " + DEVICE + ": modprobe tun (docker: --device=/dev/net/tun)");
+            return Availability.unavailable("no " + DEVICE + ": "
+                    + (HostFiles.ofThisHost().isContainer()
+                            ? "start the container with --device=" + DEVICE
+                            : "sudo modprobe tun"));
         }
         if (!Files.isReadable(DEVICE) || !Files.isWritable(DEVICE)) {
             return Availability.unavailable(DEVICE + " is not accessible to this user: sudo chmod 666 " + DEVICE);
@@ -66,10 +75,7 @@ public final class TunKind implements LinkKind {
         if (Native.POINTER_SIZE != Long.BYTES) {
             return Availability.unavailable("a 64-bit JVM is required");
         }
-        final Availability namespaceAvailability = NetworkNamespace.availability();
-        if (!namespaceAvailability.isAvailable()) {
-            return namespaceAvailability;
-        }
+
         return NetworkNamespace.probe(List.of("ip", "tuntap", "add", "dev", TunLink.DEVICE, "mode", "tun"), "")
                 .map(error -> Availability.unavailable("cannot create a TUN device (" + error + "): run as root"))
                 .orElse(Availability.available());
@@ -209,7 +215,7 @@ public final class TunKind implements LinkKind {
                         paths.impairment().text(),
                         counts(LinkDirection.TO_SERVER),
                         counts(LinkDirection.TO_CLIENT),
-                        unaccountedDrops + sum(interNodeCounts, PathCounts::lostByOverflow),
+                        OptionalLong.of(unaccountedDrops + sum(interNodeCounts, PathCounts::lostByOverflow)),
                         routes.text(),
                         error,
                         details(Map.of(

@@ -1,17 +1,22 @@
 package io.fizeau.transports.link.relay;
 
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PacketSink;
+import io.fizeau.transports.socket.AeronConnect;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.SocketAddress;
+import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -23,7 +28,6 @@ import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Receives datagrams from both sides, passes them through the impaired paths and sends them at their release time.
@@ -32,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 final class ProxyForwarder implements PacketForwarder {
     /** Length of the session ID that prefixes each packet inside the paths. */
     static final int SESSION_ID_BYTES = 4;
+
+    /** The requested size of each socket buffer. */
+    static final int BUFFER_BYTES = 4 << 20;
 
     private static final int MAX_DATAGRAM_BYTES = 65_536;
     private static final int BATCH_SIZE = 16;
@@ -52,27 +59,45 @@ final class ProxyForwarder implements PacketForwarder {
     private final UnsafeBuffer packetView = new UnsafeBuffer(packet);
     private final List<Frontend> frontends = new ArrayList<>();
     private final List<Session> sessions = new ArrayList<>();
-    private final Map<SocketAddress, Session> sessionsByClient = new HashMap<>();
-    /** The sinks are preallocated to keep the hot path allocation-free. */
-    private final PacketSink serverSink = (buffer, offset, length) -> send(buffer, offset, length, true);
 
-    private final PacketSink clientSink = (buffer, offset, length) -> send(buffer, offset, length, false);
+    /** The sinks are preallocated to keep the hot path allocation-free. */
+    private final PacketSink serverSink =
+            (buffer, offset, length) -> send(buffer, offset, length, LinkDirection.TO_SERVER);
+
+    private final PacketSink clientSink =
+            (buffer, offset, length) -> send(buffer, offset, length, LinkDirection.TO_CLIENT);
     private long unreachableCount;
     private long lastWorkNs = System.nanoTime();
-    private SocketAddress lastClient = new InetSocketAddress(0);
-    private @Nullable Session lastSession;
 
-    /** The proxy socket that the clients of one server send to. */
-    private record Frontend(DatagramChannel channel, InetSocketAddress server) {}
+    /**
+     * The proxy's socket that stands for a target: a server, or the port on which an Aeron client receives its responses.
+     *
+     * @param direction the direction of the packets to the target.
+     * @param sessions the sessions by the address of their source.
+     */
+    private record Frontend(
+            DatagramChannel channel,
+            InetSocketAddress target,
+            LinkDirection direction,
+            Map<SocketAddress, Session> sessions) {
+        LinkDirection replyDirection() {
+            return direction == LinkDirection.TO_SERVER ? LinkDirection.TO_CLIENT : LinkDirection.TO_SERVER;
+        }
+    }
 
     ProxyForwarder(final Selector selector) {
         this.selector = selector;
     }
 
-    /** Opens a frontend socket for a server and returns its address. */
-    InetSocketAddress addFrontend(final InetSocketAddress server) throws IOException {
-        final DatagramChannel channel = Session.openChannel(server.getAddress(), selector);
-        frontends.add(new Frontend(channel, server));
+    /** Returns the address of the frontend for a target, and opens it on first use. */
+    InetSocketAddress frontendOf(final InetSocketAddress target, final LinkDirection direction) throws IOException {
+        for (final Frontend frontend : frontends) {
+            if (frontend.target.equals(target) && frontend.direction == direction) {
+                return (InetSocketAddress) frontend.channel.getLocalAddress();
+            }
+        }
+        final DatagramChannel channel = Session.openChannel(target.getAddress(), selector);
+        frontends.add(new Frontend(channel, target, direction, new HashMap<>()));
         return (InetSocketAddress) channel.getLocalAddress();
     }
 
@@ -86,8 +111,7 @@ final class ProxyForwarder implements PacketForwarder {
         }
         frontends.clear();
         sessions.clear();
-        sessionsByClient.clear();
-        lastSession = null;
+
         unreachableCount = 0;
         selector.selectNow();
     }
@@ -114,10 +138,10 @@ final class ProxyForwarder implements PacketForwarder {
         try {
             int workCount = release(paths, System.nanoTime());
             for (int i = 0; i < frontends.size(); i++) {
-                workCount += receiveFromClients(frontends.get(i), paths);
+                workCount += receiveFromSources(frontends.get(i), paths);
             }
             for (int i = 0; i < sessions.size(); i++) {
-                workCount += receiveFromServer(sessions.get(i), paths);
+                workCount += receiveFromTarget(sessions.get(i), paths);
             }
             return workCount;
         } catch (final IOException e) {
@@ -167,21 +191,34 @@ final class ProxyForwarder implements PacketForwarder {
         }
     }
 
-    private int receiveFromClients(final Frontend frontend, final LinkPaths paths) throws IOException {
+    private int receiveFromSources(final Frontend frontend, final LinkPaths paths) throws IOException {
         int count = 0;
         while (count < BATCH_SIZE) {
             packet.clear().position(SESSION_ID_BYTES);
-            final SocketAddress client = frontend.channel.receive(packet);
-            if (client == null) {
+            final InetSocketAddress source = (InetSocketAddress) frontend.channel.receive(packet);
+            if (source == null) {
                 break;
             }
             count++;
-            offer(getOrCreateSession(client, frontend), paths, LinkDirection.TO_SERVER);
+            redirectResponses(source.getAddress());
+            offer(getOrCreateSession(source, frontend), paths, frontend.direction);
         }
         return count;
     }
 
-    private int receiveFromServer(final Session session, final LinkPaths paths) throws IOException {
+    /** If the packet names the port for an Aeron client's responses, replaces it by that of a frontend. */
+    private void redirectResponses(final InetAddress client) throws IOException {
+        final int messageOffset = SESSION_ID_BYTES + DataHeaderFlyweight.HEADER_LENGTH;
+        if (AeronConnect.isAt(packetView, messageOffset, packet.position() - messageOffset)) {
+            final int portOffset = messageOffset + AeronConnect.PORT_OFFSET;
+            final InetSocketAddress target =
+                    new InetSocketAddress(client, packetView.getInt(portOffset, ByteOrder.LITTLE_ENDIAN));
+            packetView.putInt(
+                    portOffset, frontendOf(target, LinkDirection.TO_CLIENT).getPort(), ByteOrder.LITTLE_ENDIAN);
+        }
+    }
+
+    private int receiveFromTarget(final Session session, final LinkPaths paths) throws IOException {
         int count = 0;
         while (count < BATCH_SIZE) {
             packet.clear().position(SESSION_ID_BYTES);
@@ -189,7 +226,7 @@ final class ProxyForwarder implements PacketForwarder {
                 break;
             }
             count++;
-            offer(session, paths, LinkDirection.TO_CLIENT);
+            offer(session, paths, session.frontend().replyDirection());
         }
         return count;
     }
@@ -198,7 +235,7 @@ final class ProxyForwarder implements PacketForwarder {
         try {
             return session.upstream().receive(packet) != null;
         } catch (final PortUnreachableException e) {
-            // The server is not listening. The datagram is lost, as on a real network.
+            // The target is not listening. The datagram is lost, as on a real network.
             unreachableCount++;
             return false;
         }
@@ -215,21 +252,20 @@ final class ProxyForwarder implements PacketForwarder {
         }
     }
 
-    private Session getOrCreateSession(final SocketAddress client, final Frontend frontend) throws IOException {
-        if (client == lastClient && lastSession != null) {
-            return lastSession;
-        }
-        Session session = sessionsByClient.get(client);
+    private Session getOrCreateSession(final SocketAddress source, final Frontend frontend) throws IOException {
+        Session session = frontend.sessions.get(source);
         if (session == null) {
             if (sessions.size() == MAX_SESSIONS) {
                 throw new IOException("more than " + MAX_SESSIONS + " clients");
             }
-            session = Session.open(sessions.size(), client, frontend.channel, frontend.server, selector);
+            session = new Session(
+                    sessions.size(),
+                    source,
+                    frontend,
+                    Session.openChannel(frontend.target.getAddress(), selector).connect(frontend.target));
             sessions.add(session);
-            sessionsByClient.put(client, session);
+            frontend.sessions.put(source, session);
         }
-        lastClient = client;
-        lastSession = session;
         return session;
     }
 
@@ -237,14 +273,14 @@ final class ProxyForwarder implements PacketForwarder {
         return paths.toServer().poll(nowNs, serverSink) + paths.toClient().poll(nowNs, clientSink);
     }
 
-    private boolean send(final DirectBuffer buffer, final int offset, final int length, final boolean isToServer) {
+    private boolean send(final DirectBuffer buffer, final int offset, final int length, final LinkDirection direction) {
         final ByteBuffer bytes = Objects.requireNonNull(buffer.byteBuffer());
         bytes.limit(offset + length).position(offset + SESSION_ID_BYTES);
         final Session session = sessions.get(bytes.getInt(offset));
         try {
-            final int sentBytes = isToServer
+            final int sentBytes = direction == session.frontend().direction
                     ? session.upstream().write(bytes)
-                    : session.frontend().send(bytes, session.client());
+                    : session.frontend().channel.send(bytes, session.source());
             return sentBytes > 0 || length == SESSION_ID_BYTES;
         } catch (final PortUnreachableException e) {
             unreachableCount++;
@@ -255,31 +291,19 @@ final class ProxyForwarder implements PacketForwarder {
     }
 
     /**
-     * The proxy's state for one client. Confined to the relay thread.
+     * The proxy's state for one source. Confined to the relay thread.
      *
      * @param id the session ID that prefixes its packets.
-     * @param client the client's address.
-     * @param frontend the client-facing socket.
-     * @param upstream the socket connected to the server.
+     * @param frontend where the source sends to.
+     * @param upstream the socket connected to the frontend's target.
      */
-    private record Session(int id, SocketAddress client, DatagramChannel frontend, DatagramChannel upstream) {
-        private static final int BUFFER_BYTES = 4 << 20;
-
-        static Session open(
-                final int id,
-                final SocketAddress client,
-                final DatagramChannel frontend,
-                final InetSocketAddress server,
-                final Selector selector)
-                throws IOException {
-            final DatagramChannel upstream = openChannel(server.getAddress(), selector);
-            upstream.connect(server);
-            return new Session(id, client, frontend, upstream);
-        }
+    private record Session(int id, SocketAddress source, Frontend frontend, DatagramChannel upstream) {
 
         /** Opens a non-blocking channel on an ephemeral port, with large socket buffers. */
         static DatagramChannel openChannel(final InetAddress host, final Selector selector) throws IOException {
-            final DatagramChannel channel = DatagramChannel.open();
+            // The kernel would count the drops of a dual-stack socket in another table.
+            final DatagramChannel channel = DatagramChannel.open(
+                    host instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);
             try {
                 channel.setOption(StandardSocketOptions.SO_RCVBUF, BUFFER_BYTES);
                 channel.setOption(StandardSocketOptions.SO_SNDBUF, BUFFER_BYTES);

@@ -4,6 +4,8 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.SocketBuffer;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.Blackout;
@@ -15,19 +17,22 @@ import io.fizeau.transports.link.LinkWarmUp;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PlantedLoss;
 import io.fizeau.transports.link.namespace.ProcNet;
+import io.fizeau.transports.socket.AeronConnect;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The {@code udp-proxy} link: an in-process proxy that supports all impairments for UDP protocols that respond to the
- * source address. Loss is deterministic by packet index, and no privileges are needed. Immutable and thread-safe.
+ * The {@code udp-proxy} link: an in-process proxy that supports all impairments for unicast Aeron, and for UDP
+ * protocols that respond to the source address. Loss is deterministic by packet index, and no privileges are needed. Immutable and thread-safe.
  */
 public final class ProxyKind implements LinkKind {
     @Override
@@ -37,7 +42,7 @@ public final class ProxyKind implements LinkKind {
 
     @Override
     public String description() {
-        return "all impairments, for UDP transports only; unprivileged; deterministic by packet index";
+        return "all impairments, for UDP transports and unicast Aeron; unprivileged; deterministic by packet index";
     }
 
     @Override
@@ -62,10 +67,17 @@ public final class ProxyKind implements LinkKind {
 
     private static Optional<String> unsupportedTransportReason(final String transportSpec) {
         final String prefix = "link=udp-proxy cannot carry transport=" + transportSpec + ": ";
-        return switch (Transports.installed().resolve(transportSpec).transport().wireProtocol()) {
+        final ConfiguredTransport transport = Transports.installed().resolve(transportSpec);
+        return switch (transport.transport().wireProtocol()) {
             case UDP -> Optional.empty();
             case AERON ->
-                Optional.of(prefix + "Aeron responds to a separate port, which bypasses the proxy; use link=tun");
+                transport.transport().name().equals(AeronConnect.TRANSPORT)
+                                && !transport
+                                        .transport()
+                                        .groupSupport(transport.settings())
+                                        .isSupported()
+                        ? Optional.empty()
+                        : Optional.of(prefix + "its responses would bypass the proxy; use link=tun");
             case TCP ->
                 Optional.of(prefix
                         + "a proxy can only stall a byte stream, not drop its packets; use link=tun or link=nft");
@@ -88,6 +100,10 @@ public final class ProxyKind implements LinkKind {
 
         private final ProxyForwarder forwarder;
         private final RelayThread relay;
+        private final Map<String, String> dropRemedy =
+                SocketBuffer.RECEIVE.grantedBytes(ProxyForwarder.BUFFER_BYTES) < ProxyForwarder.BUFFER_BYTES
+                        ? Map.of(LinkReport.DROP_REMEDY, SocketBuffer.remedy(ProxyForwarder.BUFFER_BYTES))
+                        : Map.of();
 
         private ProxyLink(final ProxyForwarder forwarder) {
             this.forwarder = forwarder;
@@ -132,7 +148,13 @@ public final class ProxyKind implements LinkKind {
                     ProcNet.udpDrops(forwarder.ports()),
                     "none",
                     error,
-                    relay.withLoad(Map.of("unreachable", Long.toString(forwarder.unreachableCount())))));
+                    relay.withLoad(details())));
+        }
+
+        private Map<String, String> details() {
+            final Map<String, String> details = new HashMap<>(dropRemedy);
+            details.put("unreachable", Long.toString(forwarder.unreachableCount()));
+            return details;
         }
 
         @Override
@@ -159,7 +181,7 @@ public final class ProxyKind implements LinkKind {
         public Address routeTo(final Address serverAddress) {
             if (serverAddress instanceof HostPort server) {
                 final InetSocketAddress resolvedAddress = server.resolve();
-                return HostPort.of(relay.call(() -> forwarder.addFrontend(resolvedAddress)));
+                return HostPort.of(relay.call(() -> forwarder.frontendOf(resolvedAddress, LinkDirection.TO_SERVER)));
             }
             throw TransportException.badRequest("address " + serverAddress.text()
                     + " cannot be reached through link=udp-proxy: it is not a host and port");

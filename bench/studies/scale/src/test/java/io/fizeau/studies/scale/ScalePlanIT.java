@@ -79,7 +79,11 @@ class ScalePlanIT {
     @Test
     void shouldSkipOnlyDefaultMulticastWithoutANamespace() {
         HostCapabilities host = new HostCapabilities(
-                link -> Availability.available(), () -> Availability.unavailable("not allowed"), List.of(), "");
+                link -> Availability.available(),
+                () -> Availability.unavailable("not allowed"),
+                () -> true,
+                List.of(),
+                "");
         String multicast = "aeron-udp?group=multicast";
 
         SuitePlan plan = Plans.plan(Plans.experiment(Plans.SIX_ROUNDS, "fanout", Plans.settings("", "", "", "")), host);
