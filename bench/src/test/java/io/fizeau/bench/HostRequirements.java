@@ -14,9 +14,9 @@ public final class HostRequirements {
 
     private HostRequirements() {}
 
-    /** Requires Linux. */
-    public static void assumeLinux() {
-        assumeTrue(HostPlatform.isLinux(), "needs Linux");
+    /** Requires a capability that only Linux has. */
+    public static void assumeLinux(String capability) {
+        assumeTrue(HostPlatform.isLinux(), "needs Linux's " + capability);
     }
 
     /** Requires that this user can create a TUN device in a new network namespace. */
@@ -29,7 +29,8 @@ public final class HostRequirements {
         return HAS_TUN;
     }
 
-    private static boolean succeeds(String script) {
+    /** Returns whether a shell script exits with 0. */
+    public static boolean succeeds(String script) {
         try {
             Process shell = new ProcessBuilder("sh", "-c", script)
                     .redirectErrorStream(true)

@@ -1,6 +1,5 @@
 package io.fizeau.validation;
 
-import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,11 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SliceDistortionIT {
     @TempDir
     Path home;
-
-    @BeforeEach
-    void requireLinux() {
-        assumeLinux();
-    }
 
     @Test
     void shouldNotHideAPauseThatATimerTriggers() throws Exception {

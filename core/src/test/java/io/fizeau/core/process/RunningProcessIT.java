@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,8 +94,8 @@ class RunningProcessIT {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs setsid")
     void shouldKillAChildThatLeftTheProcessGroup() {
+        assumeTrue(HostPlatform.isLinux(), "needs Linux: setsid");
         start("setsid -w sh -c 'echo $$; echo ready; exec sleep 60'; : {port}").close();
 
         await().until(() -> ProcessHandle.of(Long.parseLong(output.get(0)))

@@ -57,6 +57,7 @@ class DocumentedTablesTest {
 
         assertThat(page)
                 .as("%s is out of date: run this test with -Dgolden.update=true", page)
+                .usingCharset("UTF-8")
                 .hasContent(expected);
     }
 

@@ -32,7 +32,7 @@ class ExportCommandTest {
         assertThat(out.toString()).isEqualTo(store() + ": 2 runs read" + System.lineSeparator());
         assertThat(errorLines())
                 .singleElement(as(STRING))
-                .startsWith("fizeau: " + runs().resolve("empty") + ": is not a run folder");
+                .startsWith("fizeau: " + runs().toRealPath().resolve("empty") + ": is not a run folder");
         assertThat(export()).isZero();
         assertThat(out.toString()).isEqualTo(store() + ": 0 runs read, 2 unchanged" + System.lineSeparator());
 

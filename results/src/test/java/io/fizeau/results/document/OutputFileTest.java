@@ -44,7 +44,7 @@ class OutputFileTest {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
     void shouldWriteIntoADevice() throws IOException {
         // Use a link, so that a faulty implementation replaces the link and not the device.
         final Path link = Files.createSymbolicLink(temp.resolve("nothing"), Path.of("/dev/null"));

@@ -25,7 +25,7 @@ class RunTableTest {
         final String text = OutputFormat.TEXT.render(
                 RunTable.of(RunReader.read(fourTransports(6).write())), true);
         assertThat(text.lines().count()).isLessThanOrEqualTo(30);
-        assertThat(text.lines()).allMatch(line -> line.length() <= 100);
+        assertThat(text.replace(temp.toString(), "RUN").lines()).allMatch(line -> line.length() <= 100);
         assertThat(text).containsPattern("tcp-blocking +41.0 us .* 4.9x slower");
     }
 

@@ -88,7 +88,9 @@ class UserFilesIT {
     }
 
     private static Node open(final String spec) {
-        HostAssumptions.assumeSharedMemory();
+        if (spec.equals("shm")) {
+            HostAssumptions.assumeSharedMemory();
+        }
         return Transports.installed().resolve(spec).open(NodeContext.named("files", error -> {}));
     }
 

@@ -31,7 +31,9 @@ class BuiltInDeclarationsIT {
     @ParameterizedTest
     @MethodSource("transports")
     void shouldHaveEveryTransportAvailable(final String name) {
-        HostAssumptions.assumeSharedMemory();
+        if (name.equals("shm")) {
+            HostAssumptions.assumeSharedMemory();
+        }
 
         assertThat(TRANSPORTS.resolve(name).availability()).isEqualTo(Availability.available());
     }
@@ -39,7 +41,6 @@ class BuiltInDeclarationsIT {
     @ParameterizedTest
     @MethodSource("layers")
     void shouldHaveEveryLayerAvailable(final String name) {
-        HostAssumptions.assumeLinux();
 
         assertThat(TRANSPORTS.resolve("tcp-nio+" + name).availability()).isEqualTo(Availability.available());
     }
@@ -47,7 +48,6 @@ class BuiltInDeclarationsIT {
     @ParameterizedTest
     @ValueSource(strings = {"tls-nio?provider=conscrypt", "http2?tls=true"})
     void shouldHaveTlsAvailable(final String spec) {
-        HostAssumptions.assumeLinux();
 
         assertThat(TRANSPORTS.resolve(spec + "&keys=" + TestKeys.directory()).availability())
                 .isEqualTo(Availability.available());

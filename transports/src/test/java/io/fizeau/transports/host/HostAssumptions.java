@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * Skips a test for which the machine lacks something. No check uses Fizeau's code, so a wrong {@code availability()}
@@ -20,26 +19,21 @@ public final class HostAssumptions {
 
     private HostAssumptions() {}
 
-    /** Requires Linux. */
-    public static void assumeLinux() {
-        assumeTrue(OS.LINUX.isCurrentOs(), "needs Linux");
-    }
-
     /** Requires the privilege to act as another user. */
     public static void assumeRoot() {
-        assumeLinux();
+
         assumeTrue(succeeds("test \"$(id -u)\" = 0"), "needs root");
     }
 
-    /** Requires Linux with shared memory. */
+    /** Requires Linux's shared memory. */
     public static void assumeSharedMemory() {
-        assumeLinux();
+
         assumeTrue(Files.isWritable(Path.of("/dev/shm")), "needs a writable /dev/shm");
     }
 
     /** Requires private network namespaces. */
     public static void assumeNamespaces() {
-        assumeLinux();
+
         assumeTrue(
                 succeedsInNamespace("mount -t tmpfs test /dev/shm && ip link set lo up"),
                 "needs util-linux, iproute2, and root or unprivileged user namespaces");

@@ -45,8 +45,8 @@ class DriverCpusTest {
     @Test
     void shouldPinADriverThreadAndReuseItsCpuWhenItEnds() throws InterruptedException {
         final CpuSet allowed = CpuAffinity.allowed();
-        assumeLinux();
-        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "needs two CPUs");
+        assumeLinux("CPU affinity");
+        assumeTrue(CpuAffinity.allowed().size() > 1, "needs two CPUs");
         final int spare = allowed.get(1);
         final NodeContext context = new NodeContext(
                 "test",

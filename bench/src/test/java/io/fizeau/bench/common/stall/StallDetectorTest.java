@@ -24,7 +24,7 @@ class StallDetectorTest {
 
     @BeforeEach
     void requireCounters() {
-        assumeLinux();
+        assumeLinux("scheduler statistics");
         assumeTrue(Files.exists(Path.of("/proc/self/schedstat")), "this kernel has no scheduler statistics");
     }
 

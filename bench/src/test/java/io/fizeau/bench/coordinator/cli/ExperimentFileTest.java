@@ -49,7 +49,16 @@ class ExperimentFileTest {
 
     /** The examples that emulate a link. */
     private static final Set<String> LINK_EXAMPLES = Set.of(
-            "commit-under-loss", "compression", "congestion-control", "losses-and-delays", "packet-loss", "partitions");
+            "commit-under-loss",
+            "competing-flow",
+            "compression",
+            "congestion-control",
+            "loss-recovery",
+            "losses-and-delays",
+            "lossy-subscriber",
+            "packet-loss",
+            "partitions",
+            "slow-subscriber");
 
     /** Maps an example to the bundled plug-in that it needs. */
     private static final Map<String, String> PLUGIN_BY_EXAMPLE = Map.of(
@@ -159,7 +168,7 @@ class ExperimentFileTest {
                                 home,
                                 "run",
                                 file,
-                                "--transports=shm",
+                                "--transports=aeron-ipc",
                                 "--sizes=99",
                                 "--rounds=9",
                                 "--",
@@ -171,7 +180,7 @@ class ExperimentFileTest {
                 .contains(
                         "2 rows, 9 rounds, 18 forks",
                         "Each fork of throughput: 1 x 1 s warm-up, 1 x 6 s",
-                        "throughput  shm oneWay 99 B sends=batched\n");
+                        "throughput  aeron-ipc oneWay 99 B sends=batched\n");
         assertThat(DryRun.of(home, "run", file, "--suites=roundtrip").plan()).contains("1 row, 3 rounds");
         assertThat(DryRun.of(home, "run", file, "--", "-wi", "3").plan())
                 .contains("Each fork of throughput: 3 x 4000 ms");
@@ -308,6 +317,7 @@ class ExperimentFileTest {
                 !PLUGIN_BY_EXAMPLE.containsKey(name)
                         || Files.exists(Path.of("../transports/plugins", PLUGIN_BY_EXAMPLE.get(name), "target/plugin")),
                 "plug-ins are built in the package phase");
+        assumeTrue(!name.equals("local-transports") || Files.isWritable(Path.of("/dev/shm")), "needs /dev/shm");
         assumeTrue(!name.equals("old-or-new") || Files.exists(Path.of("../.git")), "needs a git checkout");
         assumeTrue(!name.equals("jdk-17-or-25") || (hasJdk("17") && hasJdk("25")), "needs JDK 17 and 25");
         String command = name.equals("max-rate") ? "sweep" : "run";

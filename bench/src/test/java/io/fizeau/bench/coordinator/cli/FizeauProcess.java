@@ -2,9 +2,8 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.fizeau.core.host.HostPlatform;
+import io.fizeau.bench.HostRequirements;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import org.awaitility.core.ConditionFactory;
  */
 public final class FizeauProcess implements AutoCloseable {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(200);
+    private static final boolean HAS_GNU_ENV = HostRequirements.succeeds("env --default-signal=INT true");
 
     private final Process process;
     private final Path out;
@@ -55,7 +55,7 @@ public final class FizeauProcess implements AutoCloseable {
     /** Starts the CLI through a function that wraps or modifies the command. */
     public static FizeauProcess start(Path home, Function<List<String>, ProcessBuilder> starter, String... arguments)
             throws IOException {
-        assumeTrue(HostPlatform.isLinux(), "needs Linux: GNU env, signals and /proc");
+
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
@@ -74,7 +74,9 @@ public final class FizeauProcess implements AutoCloseable {
         Path out = Files.createTempFile(directory, "out", ".txt");
         Path err = Files.createTempFile(directory, "err", ".txt");
         // A build that a script runs in the background ignores Ctrl-C, and so would its children.
-        builder.command().addAll(0, List.of("env", "--default-signal=INT"));
+        if (HAS_GNU_ENV) {
+            builder.command().addAll(0, List.of("env", "--default-signal=INT"));
+        }
         Process process =
                 builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
         return new FizeauProcess(process, out, err);
@@ -129,7 +131,7 @@ public final class FizeauProcess implements AutoCloseable {
     }
 
     public void signal(String name) throws IOException, InterruptedException {
-        new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
+        new ProcessBuilder("sh", "-c", "kill -" + name + ' ' + process.pid())
                 .start()
                 .waitFor();
     }
@@ -146,10 +148,10 @@ public final class FizeauProcess implements AutoCloseable {
         process.destroyForcibly();
     }
 
-    /** Returns an output without the JVM's notice about JAVA_TOOL_OPTIONS. */
+    /** Returns an output without the JVM's notices about options from the environment. */
     private static String text(Path file) {
         try {
-            return Files.readString(file, StandardCharsets.UTF_8).replaceAll("(?m)^Picked up .*\\R", "");
+            return Files.readString(file, StandardCharsets.UTF_8).replaceAll("(?m)^(NOTE: )?Picked up .*\\R", "");
         } catch (IOException e) {
             throw new AssertionError(e);
         }

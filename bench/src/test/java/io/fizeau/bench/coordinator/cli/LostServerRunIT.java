@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,17 +79,8 @@ class LostServerRunIT {
 
     private static Optional<ProcessHandle> server(ProcessHandle fizeau) {
         return fizeau.descendants()
-                .filter(process -> commandLine(process).contains(SERVER))
+                .filter(process -> ProcessTable.commandLine(process.pid()).contains(SERVER))
                 .findFirst();
-    }
-
-    /** Reads the full command line. The JDK truncates it after 4,096 bytes, within a long class path. */
-    private static String commandLine(ProcessHandle process) {
-        try {
-            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
-        } catch (IOException ended) {
-            return "";
-        }
     }
 
     private JsonNode json(String file) throws IOException {

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.HostRequirements;
+import io.fizeau.bench.ProcessTable;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.address.HostPort;
-import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.registry.TransportSpec;
@@ -133,6 +134,7 @@ class ManagedProcessIT {
     @ParameterizedTest
     @ValueSource(ints = {1, -1})
     void shouldEndTheProcessesAfterTheCoordinatorIsKilled(int sign) throws IOException, InterruptedException {
+        HostRequirements.assumeLinux("setsid");
         String specs = spec(server(0, "none")) + ',' + spec(server(1, "none"));
         try (FizeauProcess fizeau = FizeauProcess.start(
                 home,
@@ -147,7 +149,7 @@ class ManagedProcessIT {
                 "roundtrip",
                 "--skip-tck")) {
             fizeau.whileRunning()
-                    .until(() -> servers().size() == 2 && servers().stream().anyMatch(ManagedProcessIT::isStopped));
+                    .until(() -> servers().size() == 2 && servers().stream().anyMatch(ProcessTable::isStopped));
             List<ProcessHandle> processes = fizeau.handle().descendants().toList();
             assertThat(new ProcessBuilder(
                                     "sh",
@@ -158,12 +160,6 @@ class ManagedProcessIT {
                     .isZero();
             FizeauProcess.assertExited(processes);
         }
-    }
-
-    private static boolean isStopped(ProcessHandle process) {
-        return HostFiles.ofThisHost()
-                .readText("/proc/" + process.pid() + "/stat")
-                .contains(") T ");
     }
 
     @Test

@@ -209,7 +209,9 @@ class MemoryBudgetIT {
     }
 
     private static ConfiguredTransport resolve(String spec) {
-        assumeLinux();
+        if (spec.equals("shm")) {
+            assumeLinux("memfd_create");
+        }
         return Transports.installed().resolve(spec);
     }
 

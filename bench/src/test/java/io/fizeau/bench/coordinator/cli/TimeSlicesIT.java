@@ -1,9 +1,8 @@
 package io.fizeau.bench.coordinator.cli;
 
-import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.core.host.HostFiles;
+import io.fizeau.bench.ProcessTable;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkEntry;
@@ -21,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,11 +34,6 @@ class TimeSlicesIT {
 
     @TempDir
     Path home;
-
-    @BeforeEach
-    void requireLinux() {
-        assumeLinux();
-    }
 
     @Test
     @Tag("alone") // the load of other tests imitates timer-driven work, and each detection repeats a group
@@ -157,11 +150,7 @@ class TimeSlicesIT {
     }
 
     private static Stream<ProcessHandle> stoppedForks(FizeauProcess fizeau) {
-        return fizeau.handle()
-                .children()
-                .filter(child -> HostFiles.ofThisHost()
-                        .readField("/proc/" + child.pid() + "/status", "State")
-                        .startsWith("T"));
+        return fizeau.handle().children().filter(ProcessTable::isStopped);
     }
 
     private Stream<ForkResult> forks() throws IOException {

@@ -1,10 +1,8 @@
 package io.fizeau.bench.coordinator.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
-import io.fizeau.core.host.HostPlatform;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
@@ -80,7 +78,7 @@ class BenchmarksMainIT {
     }
 
     private FizeauProcess start(String arguments) throws IOException {
-        assumeTrue(HostPlatform.isLinux(), "needs Linux: GNU env, signals and /proc");
+
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<String> command = new ArrayList<>(List.of(java, "-Djmh.ignoreLock=true", "-jar", JAR.toString()));
         command.addAll(List.of(arguments.split(" ")));

@@ -1,7 +1,6 @@
 package io.fizeau.studies.consensus;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.fizeau.bench.ProcessTable;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,14 +11,9 @@ public final class NodeDirectories {
 
     /** Returns the directory, or empty if the process is no cluster node or has exited. */
     public static Optional<Path> of(long pid) {
-        try {
-            return Stream.of(Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"))
-                            .split("\0"))
-                    .filter(argument -> argument.contains("fizeau-node-"))
-                    .map(Path::of)
-                    .findFirst();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return Stream.of(ProcessTable.commandLine(pid).split(" "))
+                .filter(argument -> argument.contains("fizeau-node-"))
+                .map(Path::of)
+                .findFirst();
     }
 }

@@ -1,6 +1,5 @@
 package io.fizeau.studies.consensus;
 
-import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class NodeSupervisorIT {
     @Test
     void shouldKeepTheCauseOfAnExitDespiteLaterOutput() {
-        assumeLinux();
+
         String reserve = "echo " + NodeControl.RESERVED + " 1 1 jvm; ";
         ScriptedNodes nodes = new ScriptedNodes(
                 reserve + "echo " + NodeControl.FAILED + " the log is damaged; echo shutting down; exit 1",

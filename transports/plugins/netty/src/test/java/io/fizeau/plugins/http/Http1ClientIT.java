@@ -1,6 +1,7 @@
 package io.fizeau.plugins.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.fizeau.core.settings.RequestOptions;
 import java.io.BufferedReader;
@@ -10,7 +11,6 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.Writer;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -138,10 +138,14 @@ class Http1ClientIT {
     void shouldNameAServerThatCannotBeReachedOrHasAnotherProtocol() throws IOException {
         assertThat(Requests.failures(1, serve(bytes("HTTP/1.1 400 Bad~~"), Then.CLOSE), "http2=true"))
                 .containsOnlyKeys("cannot connect: the server does not speak HTTP/2");
-        try (Socket bound = new Socket()) {
-            bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        // The port of a connected socket refuses connections on every system, in the language of the locale.
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket peer = new ServerSocket(0, 1, loopback);
+                Socket bound = new Socket(loopback, peer.getLocalPort(), loopback, 0)) {
+            String refused = catchThrowable(() -> new Socket(loopback, bound.getLocalPort()).close())
+                    .getMessage();
             assertThat(Requests.failures(3, "http://127.0.0.1:" + bound.getLocalPort(), "connections=2"))
-                    .isEqualTo(Map.of("cannot connect: Connection refused", 3L));
+                    .isEqualTo(Map.of("cannot connect: " + refused, 3L));
         }
     }
 

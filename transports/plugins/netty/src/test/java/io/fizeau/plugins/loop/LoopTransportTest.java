@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Availability;
@@ -16,8 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,8 +36,8 @@ class LoopTransportTest {
     /** The TCK skips a transport that declares itself unavailable, so it cannot detect a wrong declaration. */
     @ParameterizedTest
     @ValueSource(strings = {"netty", "grpc", "netty?io=nio", "netty?io=epoll"})
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void shouldBeAvailableAndReliable(String spec) {
+        assumeTrue(HostPlatform.isLinux() || !spec.contains("epoll"), "needs epoll");
         ConfiguredTransport transport = Transports.installed().resolve(spec);
 
         assertThat(transport.availability()).isEqualTo(Availability.available());
@@ -56,7 +55,8 @@ class LoopTransportTest {
     void shouldHaveIoUringWhereTheKernelAllowsIt() throws IOException {
         Path sysctl = Path.of("/proc/sys/kernel/io_uring_disabled");
         assumeTrue(
-                Files.exists(sysctl)
+                HostPlatform.isLinux()
+                        && Files.exists(sysctl)
                         && Files.readAllLines(sysctl).contains("0")
                         && Files.readAllLines(Path.of("/proc/self/status")).contains("Seccomp:\t0"),
                 "needs Linux 6.6 or later with io_uring enabled and no seccomp filter");
