@@ -27,15 +27,24 @@ jobs:
       # Runs as root, because the tests create network namespaces. The script installs its prerequisites.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
-  release-checks:
+  release-steps:
     if: github.event_name == 'release' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    outputs:
+      steps: ${{ steps.list.outputs.steps }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "steps=$(.ci/release --list | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  release-checks:
+    needs: release-steps
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        step: [known-answers, tcp-goodput, udp-goodput, share, capacity, recovery-time, jmh-scores, gate, tck, hosts, libraries, commands,
-               examples, jdk25, jcstress, source-roots, reproducible, archive, notebooks]
+        step: ${{ fromJSON(needs.release-steps.outputs.steps) }}
     steps:
       - uses: actions/checkout@v4
         with:
@@ -47,8 +56,12 @@ jobs:
           cache: maven
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/release ${{ matrix.step }}
 
-  macos:
-    runs-on: macos-15
+  platforms:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-15, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
@@ -57,7 +70,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - run: ./mvnw -B -ntp -Dfast=tests test
+      - run: ./mvnw -B -ntp verify
       - run: ./mvnw -B -ntp -Dfast -Prelease package
       - run: .ci/check-archive bench/target/fizeau-*.tar.gz
 
