@@ -29,6 +29,12 @@ public final class HostRequirements {
         return HAS_TUN;
     }
 
+    /** Returns whether the kernel has io_uring, and no seccomp filter, such as Docker's, may forbid it. */
+    public static boolean hasIoUring() {
+        return succeeds("grep -qx 0 /proc/sys/kernel/io_uring_disabled && grep -q '^Seccomp:.0' /proc/self/status")
+                && HostPlatform.isLinux();
+    }
+
     /** Returns whether a shell script exits with 0. */
     public static boolean succeeds(String script) {
         try {

@@ -50,14 +50,16 @@ public enum SocketBuffer {
 
     /** Returns the instruction with which the user lets this host grant buffers of a size. It lowers no limit. */
     public static String remedy(final int requestedBytes) {
+        if (!HostPlatform.isLinux()) {
+            // The JDK leaves a fifth of the limit to the kernel's overhead.
+            return "run 'sudo sysctl -w kern.ipc.maxsockbuf=" + (requestedBytes + 3L) / 4 * 5
+                    + "', or use Linux if macOS refuses that size";
+        }
         final int bytes = Math.max(AMPLE_BYTES, requestedBytes);
-        // On macOS, the JDK leaves a fifth of the limit to the kernel's overhead.
-        final String settings = HostPlatform.isLinux()
-                ? Stream.of(values())
-                        .filter(buffer -> buffer.grantedBytes(bytes) < bytes)
-                        .map(buffer -> buffer.linuxLimit + '=' + bytes)
-                        .collect(Collectors.joining(" "))
-                : "kern.ipc.maxsockbuf=" + (bytes + 3L) / 4 * 5;
+        final String settings = Stream.of(values())
+                .filter(buffer -> buffer.grantedBytes(bytes) < bytes)
+                .map(buffer -> buffer.linuxLimit + '=' + bytes)
+                .collect(Collectors.joining(" "));
         return "run 'sudo sysctl -w " + settings + "'"
                 + (HostFiles.ofThisHost().isContainer() ? " on the container's host" : "");
     }

@@ -84,7 +84,9 @@ public final class RegressionGate {
                 && Diagnosis.of(row)
                         .filter(diagnosis -> diagnosis.bottleneck() == Bottleneck.CLIENT)
                         .isPresent()) {
-            addDoubt(name + ": the client is the limit; start the servers with --command, to compare their CPU time");
+            addDoubt(
+                    name
+                            + ": the client is the limit; choose a heavier request, or compare the servers' CPU time with --command on Linux");
         }
     }
 

@@ -17,6 +17,9 @@ import java.util.function.Function;
  * @param evidence the counters that decided, in a phrase.
  */
 public record Diagnosis(Bottleneck bottleneck, String evidence) {
+    /** The stalls or drops per message that can determine p99, because each delays several messages. */
+    private static final double TAIL_FRACTION = 0.001;
+
     /** Returns the diagnosis of a stored row, which depends only on its counters; empty if its suite has none. */
     public static Optional<Diagnosis> of(final Row row) {
         return row.suite()
@@ -56,6 +59,15 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
 
     static boolean isLimitedByBuffer(final Evidence row, final boolean setsWindow) {
         final boolean overflows = row.get(Counter.SOCKET_DROPS) > row.sum(Counter.LINK_DROPS, Counter.QUEUE_DROPS);
+        // The diagnosis explains the median, but a few delayed messages determine the tail.
+        if (row.load() != Load.SATURATING
+                && ((overflows && row.get(Counter.SOCKET_DROPS) > TAIL_FRACTION)
+                        || (setsWindow
+                                && row.get(Counter.RTT) > 0
+                                && (row.get(Counter.WINDOW_STALLS) > TAIL_FRACTION
+                                        || row.get(Counter.WINDOW_LIMITED) > TAIL_FRACTION)))) {
+            return true;
+        }
         return switch (of(row).bottleneck()) {
             case WINDOW -> setsWindow || overflows;
             case LOSS -> overflows;

@@ -80,6 +80,23 @@ class HostLimitsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0, false", "0.05, true"})
+    void shouldSayThatACappedWindowDelaysTheTailWhateverLimitsTheMedian(double stalls, boolean isSaid) {
+        SuiteRunBuilder run = new SuiteRunBuilder(folder.resolve("run"))
+                .counters(Map.of(
+                        Counter.CLIENT_BUSY.metric(),
+                        0.1,
+                        Counter.RTT.metric(),
+                        990.0,
+                        Counter.WINDOW_STALLS.metric(),
+                        stalls))
+                .row(StoredSuites.ROUND_TRIP, Map.of(), 1);
+        run.folder().note("clientBufferCap", "1 instead of 2").note("clientBufferCapsWindow", "true");
+
+        assertThat(execute("show", run.write()).out().contains("capped")).isEqualTo(isSaid);
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, false", "0.4, true"})
     void shouldSayThatARowWasThrottled(double fraction, boolean isSaid) {
         Path run = new SuiteRunBuilder(folder.resolve("run"))

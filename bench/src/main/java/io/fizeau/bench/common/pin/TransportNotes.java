@@ -1,6 +1,7 @@
 package io.fizeau.bench.common.pin;
 
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.settings.BufferGrant;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.EffectiveSettings;
@@ -79,6 +80,11 @@ public final class TransportNotes {
         final int windowBytes = transport.transport().wireProtocol() == WireProtocol.TCP
                 ? grants.stream().mapToInt(BufferGrant::grantedBytes).min().orElseThrow()
                 : transport.transport().windowBytes(transport.settings());
+        TransportSpec granted = transport.effectiveSpec();
+        for (final BufferGrant grant : capped) {
+            granted = granted.with(grant.option(), Integer.toString(grant.grantedBytes()));
+        }
+        notes.put(side + "Settings", granted.text());
         notes.put(side + "BufferCap", capped.stream().map(BufferGrant::text).collect(Collectors.joining(", ")));
         notes.put(
                 side + "BufferCapsWindow",

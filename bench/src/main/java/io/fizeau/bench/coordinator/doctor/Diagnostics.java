@@ -9,6 +9,7 @@ import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.Cgroups;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ClockResolution;
@@ -175,7 +176,8 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
                 "core-to-core latency",
                 roundTripNs == 0
                         ? DiagnosticFinding.UNKNOWN
-                        : roundTripNs + " ns per round trip between the CPUs of client and server");
+                        : roundTripNs + " ns per round trip between "
+                                + (HostPlatform.isLinux() ? "the CPUs of client and server" : "two unpinned threads"));
     }
 
     private static DiagnosticFinding stealFinding(final double fraction) {
@@ -238,7 +240,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         private static DiagnosticFinding check(final LinkKind kind, final Function<LinkKind, LinkSpeed> meter) {
             final Availability availability = kind.availability();
             if (!availability.isAvailable()) {
-                return DiagnosticFinding.ok(subject(kind), "unavailable: " + availability.reason());
+                return DiagnosticFinding.warn(subject(kind), "unavailable", availability.reason());
             }
             if (!kind.hasUserSpaceRelay()) {
                 return DiagnosticFinding.ok(subject(kind), "available: " + kind.description());

@@ -124,8 +124,10 @@ record HostDiagnostics(Map<String, String> host) {
                         isKnown("devShmFreeBytes") && freeMib < MIN_SHM_MIB,
                         "/dev/shm",
                         isKnown("devShmFreeBytes") ? Math.round(freeMib) + " MiB free" : UNKNOWN,
-                        "Aeron's buffers need " + Math.round(MIN_SHM_MIB)
-                                + " MiB: mount -o remount,size=1g /dev/shm (docker: --shm-size=1g)"));
+                        "enough for few Aeron connections with short terms: "
+                                + (isContainer()
+                                        ? "start the container with --shm-size=1g"
+                                        : "sudo mount -o remount,size=1g /dev/shm")));
     }
 
     /** Checks the kernel's network settings. */
@@ -135,7 +137,9 @@ record HostDiagnostics(Map<String, String> host) {
                         get("congestionControl").equals("bbr"),
                         "congestion control",
                         displayValue("congestionControl"),
-                        "BBR paces even on loopback and can halve bulk throughput: sysctl -w net.ipv4.tcp_congestion_control=cubic"),
+                        "BBR paces even on loopback and can halve bulk throughput: "
+                                + (isContainer() ? "start the container with --sysctl" : "sudo sysctl -w")
+                                + " net.ipv4.tcp_congestion_control=cubic"),
                 socketBuffer("maxReceiveBuffer", "max receive buffer"),
                 socketBuffer("maxSendBuffer", "max send buffer"));
     }
@@ -184,6 +188,10 @@ record HostDiagnostics(Map<String, String> host) {
                         text,
                         "to use the isolated CPUs, start with: taskset -c " + allowedCpus + ',' + isolatedCpus)
                 : DiagnosticFinding.warn("CPU affinity", text, "use Linux to compare tail latency");
+    }
+
+    private boolean isContainer() {
+        return get("container").equals("true");
     }
 
     private String get(final String key) {

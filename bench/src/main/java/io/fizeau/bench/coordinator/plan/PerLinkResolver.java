@@ -90,8 +90,8 @@ public final class PerLinkResolver {
         final List<String> omitted =
                 new ArrayList<>(settings.onLink(firstChoice.getKey()).transports());
         omitted.removeAll(settings.onLink(usedLink).transports());
-        return settings.suite() + " uses the link " + usedLink + ", and "
-                + (omitted.size() == 1 ? omitted.get(0) : "the rest") + " needs the link " + firstChoice.getKey() + ": "
-                + firstChoice.getValue();
+        return settings.suite() + " skips "
+                + (omitted.isEmpty() ? "what " + usedLink + " cannot carry" : String.join(", ", omitted))
+                + ", because the link " + firstChoice.getKey() + " is unavailable: " + firstChoice.getValue();
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param wireBytes the bytes transmitted by the network device in both directions.
  * @param packets the packets that carried them.
  * @param socketDrops the datagrams that found a receive buffer full.
- * @param windowStalls how often Aeron's sender reached the limit that its receiver had granted.
+ * @param windowStalls how often an Aeron sender of either side reached the limit that its receiver had granted.
  * @param tcp the state of the TCP connection.
  */
 public record ProtocolCounts(

@@ -148,7 +148,7 @@ public final class TransportCounters implements AutoCloseable {
                 protocol().usesDatagrams() && (endpoints.hasLink() || !Double.isNaN(wireBytes))
                         ? namespace.udp().get("RcvbufErrors")
                         : Double.NaN,
-                client.get("flowControlLimits"),
+                client.get("flowControlLimits") + server.values().getOrDefault("flowControlLimits", 0L),
                 tcpState(sockets, tcp));
     }
 

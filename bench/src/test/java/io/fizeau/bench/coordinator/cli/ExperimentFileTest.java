@@ -318,6 +318,7 @@ class ExperimentFileTest {
                         || Files.exists(Path.of("../transports/plugins", PLUGIN_BY_EXAMPLE.get(name), "target/plugin")),
                 "plug-ins are built in the package phase");
         assumeTrue(!name.equals("local-transports") || Files.isWritable(Path.of("/dev/shm")), "needs /dev/shm");
+        assumeTrue(!name.equals("io-uring-or-epoll") || HostRequirements.hasIoUring(), "needs io_uring");
         assumeTrue(!name.equals("old-or-new") || Files.exists(Path.of("../.git")), "needs a git checkout");
         assumeTrue(!name.equals("jdk-17-or-25") || (hasJdk("17") && hasJdk("25")), "needs JDK 17 and 25");
         String command = name.equals("max-rate") ? "sweep" : "run";

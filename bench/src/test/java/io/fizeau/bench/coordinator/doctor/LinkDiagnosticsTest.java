@@ -33,7 +33,7 @@ class LinkDiagnosticsTest {
     @Test
     void shouldReportWhyLinkIsUnavailable() {
         assertThat(check("nft", Availability.unavailable("this kernel has no nft"), new LinkSpeed(1, 1, 1)))
-                .isEqualTo(DiagnosticFinding.ok("link nft", "unavailable: this kernel has no nft"));
+                .isEqualTo(DiagnosticFinding.warn("link nft", "unavailable", "this kernel has no nft"));
     }
 
     @Test

@@ -63,7 +63,7 @@ public final class NetworkNamespace {
     /** Probes whether a namespace can be created. If not, the result has the reason and a remedy. */
     public static Availability availability() {
         if (!HostPlatform.isLinux()) {
-            return Availability.unavailable("network namespaces need Linux: run Fizeau in a Linux VM");
+            return Availability.unavailable("network namespaces need Linux, so run Fizeau in a Linux VM");
         }
         for (final String program : List.of("setpriv", "unshare", "ip")) {
             if (SystemCommand.find(program).isEmpty()) {

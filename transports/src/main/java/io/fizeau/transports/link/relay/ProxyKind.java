@@ -68,7 +68,7 @@ public final class ProxyKind implements LinkKind {
     private static Optional<String> unsupportedTransportReason(final String transportSpec) {
         final String prefix = "link=udp-proxy cannot carry transport=" + transportSpec + ": ";
         final ConfiguredTransport transport = Transports.installed().resolve(transportSpec);
-        return switch (transport.transport().wireProtocol()) {
+        final Optional<String> reason = switch (transport.transport().wireProtocol()) {
             case UDP -> Optional.empty();
             case AERON ->
                 transport.transport().name().equals(AeronConnect.TRANSPORT)
@@ -77,12 +77,11 @@ public final class ProxyKind implements LinkKind {
                                         .groupSupport(transport.settings())
                                         .isSupported()
                         ? Optional.empty()
-                        : Optional.of(prefix + "its responses would bypass the proxy; use link=tun");
-            case TCP ->
-                Optional.of(prefix
-                        + "a proxy can only stall a byte stream, not drop its packets; use link=tun or link=nft");
-            case OTHER -> Optional.of(prefix + "the proxy forwards only UDP; use link=tun or link=nft");
+                        : Optional.of(prefix + "its responses would bypass the proxy");
+            case TCP -> Optional.of(prefix + "a proxy can only stall a byte stream, not drop its packets");
+            case OTHER -> Optional.of(prefix + "the proxy forwards only UDP");
         };
+        return reason.map(text -> text + "; with --transports, select aeron-udp or another UDP transport");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.fizeau.plugins.loop;
 
+import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.transport.Availability;
 import io.netty.channel.Channel;
 import io.netty.channel.IoHandlerFactory;
@@ -68,6 +69,9 @@ public enum IoType {
 
     /** Loads the native library, and returns in one line why this type cannot run here, if it cannot. */
     Availability availability() {
+        if (this != NIO && !HostPlatform.isLinux()) {
+            return Availability.unavailable("epoll and io_uring require Linux; use io=nio");
+        }
         return switch (this) {
             case NIO -> Availability.available();
             case EPOLL -> availability("epoll", Epoll.unavailabilityCause());
