@@ -61,7 +61,7 @@ final class DuckDb implements AutoCloseable {
      * memory runs out while streaming, DuckDB reports only an invalid result set.
      */
     static String message(final SQLException e) {
-        if (String.valueOf(e.getMessage()).contains("Invalid result set")) {
+        if (String.valueOf(e.getMessage()).matches("(?s).*(Out of Memory Error|Invalid result set).*")) {
             return "the query needs more than " + MEMORY_LIMIT
                     + " of memory, or more disk space than is available: simplify it";
         }
