@@ -9,6 +9,7 @@ import io.fizeau.bench.fork.recovery.Recovery;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.SharedMemoryFallback;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.WarmUpMetrics;
@@ -50,6 +51,8 @@ import org.openjdk.jmh.runner.IterationType;
             BenchmarkJvm.COLLECTOR,
             BenchmarkJvm.HEAP_MIN,
             BenchmarkJvm.HEAP_MAX,
+            // Each loss takes a new connection, and Aeron keeps the buffers of the old ones for seconds.
+            SharedMemoryFallback.JVM_OPTION,
             "-XX:TieredStopAtLevel=1"
         })
 @Warmup(iterations = 1, time = 1)

@@ -2,6 +2,7 @@ package io.fizeau.transports.aeron;
 
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostPlatform;
+import io.fizeau.core.host.SharedMemoryFallback;
 import io.fizeau.core.transport.Availability;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -29,12 +30,12 @@ public final class DriverDirectories {
 
     /**
      * Returns the parent of the driver directories: {@code /dev/shm} if it exists, otherwise the temporary directory.
-     * The environment variable {@code FIZEAU_AERON_FALLBACK_DIR} names a substitute for a {@code /dev/shm} that is
+     * {@link SharedMemoryFallback} names a substitute for a {@code /dev/shm} that is
      * missing or smaller than 1 GiB. {@link #availability()} checks whether the result is usable.
      */
     public static Path parent() {
         // Unlike the free space, the total size is constant, so all processes of a run choose the same directory.
-        return parent(SHARED_MEMORY_DIRECTORY.toFile().getTotalSpace(), System.getenv("FIZEAU_AERON_FALLBACK_DIR"));
+        return parent(SHARED_MEMORY_DIRECTORY.toFile().getTotalSpace(), SharedMemoryFallback.directory());
     }
 
     /** Returns whether the file system of {@link #parent()} has at least 1 GiB, which a container's default does not. */
