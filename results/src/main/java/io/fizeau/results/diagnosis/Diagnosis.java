@@ -71,7 +71,13 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         return switch (of(row).bottleneck()) {
             case WINDOW -> setsWindow || overflows;
             case LOSS -> overflows;
-            case UNKNOWN -> overflows || (setsWindow && RateRules.mayBeWindow(row));
+            // The counters can miss a full window, so a stream over a link needs another cause to clear the buffer.
+            case UNKNOWN ->
+                overflows
+                        || (setsWindow
+                                && (row.load() == Load.SATURATING
+                                        ? row.get(Counter.RTT) > 0
+                                        : RateRules.mayBeWindow(row)));
             default -> false;
         };
     }

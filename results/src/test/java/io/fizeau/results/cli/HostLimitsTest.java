@@ -26,6 +26,7 @@ class HostLimitsTest {
     @CsvSource({
         "the window is full, true, 160000, 0, 0, 0.3, true",
         "loss closes the window, true, 70000, 0.01, 0, 0.1, true",
+        "nothing else explains the rate, true, 20000, 0, 0, 0.1, true",
         "the socket overflows, false, 70000, 0, 0.01, 0.1, true",
         "the window is the transport's own, false, 160000, 0, 0, 0.3, false",
         "the link is full, true, 160000, 0, 0, 0.95, false"
