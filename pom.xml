@@ -20,6 +20,7 @@
   <!-- This file manages the versions and the checks. A module's pom declares only what that module needs. -->
   <modules>
     <module>core</module>
+    <module>core/tck</module>
     <module>transports</module>
     <module>transports/plugins/netty</module>
     <module>transports/plugins/aeron-cluster</module>
@@ -84,13 +85,10 @@
         <artifactId>fizeau-core</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- The TCK, built from the test sources of core. Transport tests and `fizeau check` use it. -->
       <dependency>
         <groupId>io.fizeau</groupId>
-        <artifactId>fizeau-core</artifactId>
+        <artifactId>fizeau-tck</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
-        <classifier>tck</classifier>
       </dependency>
       <dependency>
         <groupId>io.fizeau</groupId>
@@ -540,7 +538,6 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
-        <!-- core overrides this, because bench needs the TCK from the test sources of core. -->
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>

@@ -91,20 +91,10 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- The jar bundles the TCK and JUnit for `fizeau check`. -->
+    <!-- The jar bundles the TCK, and thus JUnit, for `fizeau check`. -->
     <dependency>
       <groupId>io.fizeau</groupId>
-      <artifactId>fizeau-core</artifactId>
-      <type>test-jar</type>
-      <classifier>tck</classifier>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
+      <artifactId>fizeau-tck</artifactId>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>

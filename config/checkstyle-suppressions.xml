@@ -12,6 +12,6 @@
   <suppress id="Sleep" files="[\\/]src[\\/]main[\\/]"/>
   <!-- Users do not see the text that tests format. -->
   <suppress id="Locale" files="[\\/]src[\\/](test|jcstress)[\\/]"/>
-  <!-- Tests need no Javadoc: they mirror documented packages and have descriptive names. The TCK is public API. -->
-  <suppress checks="JavadocPackage|MissingJavadocType" files="[\\/]src[\\/](test|jcstress)[\\/]java[\\/](?!io[\\/]fizeau[\\/]core[\\/]tck[\\/])"/>
+  <!-- Tests need no Javadoc: they mirror documented packages and have descriptive names. -->
+  <suppress checks="JavadocPackage|MissingJavadocType" files="[\\/]src[\\/](test|jcstress)[\\/]"/>
 </suppressions>

@@ -12,12 +12,7 @@
 
   <artifactId>fizeau-core</artifactId>
   <name>Fizeau core</name>
-  <description>The transport SPI, base classes for transports and layers, and the TCK.</description>
-
-  <properties>
-    <!-- Always compiles the test sources, because they contain the TCK, which bench needs. -->
-    <maven.test.skip>false</maven.test.skip>
-  </properties>
+  <description>The transport SPI, and base classes for transports and layers.</description>
 
   <dependencies>
     <dependency>
@@ -33,12 +28,6 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For TckRunner, which runs the TCK without a build tool. -->
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
@@ -50,35 +39,6 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>tck</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <classifier>tck</classifier>
-              <includes>
-                <include>io/fizeau/core/tck/**</include>
-                <include>META-INF/**</include>
-              </includes>
-              <excludes>
-                <!-- The tests of the TCK itself. -->
-                <exclude>**/*IT.class</exclude>
-                <exclude>**/*IT$*.class</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <profile>

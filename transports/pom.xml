@@ -81,19 +81,12 @@
     </dependency>
     <dependency>
       <groupId>io.fizeau</groupId>
-      <artifactId>fizeau-core</artifactId>
-      <type>test-jar</type>
-      <classifier>tck</classifier>
+      <artifactId>fizeau-tck</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -31,6 +31,13 @@
       </includes>
     </fileSet>
     <fileSet>
+      <directory>../core/tck/target</directory>
+      <outputDirectory>spi</outputDirectory>
+      <includes>
+        <include>fizeau-tck-${project.version}.jar</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>../results/target/duckdb</directory>
       <outputDirectory>lib</outputDirectory>
     </fileSet>

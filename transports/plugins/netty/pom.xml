@@ -149,9 +149,7 @@
     </dependency>
     <dependency>
       <groupId>io.fizeau</groupId>
-      <artifactId>fizeau-core</artifactId>
-      <type>test-jar</type>
-      <classifier>tck</classifier>
+      <artifactId>fizeau-tck</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -34,9 +34,8 @@
     <!-- The conformance tests (TCK). -->
     <dependency>
       <groupId>io.fizeau</groupId>
-      <artifactId>fizeau-core</artifactId>
+      <artifactId>fizeau-tck</artifactId>
       <version>${fizeau.version}</version>
-      <classifier>tck</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -69,7 +69,7 @@ class ArchitectureTest {
         "io.fizeau.transports.tls.engine.."
     };
 
-    /** Excludes tests, the TCK (a test source of core) and JMH-generated classes. */
+    /** Excludes tests, the TCK and JMH-generated classes. */
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("/core/tck/"))

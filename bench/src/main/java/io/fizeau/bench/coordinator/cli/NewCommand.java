@@ -102,7 +102,7 @@ final class NewCommand implements Callable<Integer> {
         try {
             Files.createDirectories(project.getParent());
             Files.createDirectory(project);
-            final String version = writeRepository(project.resolve("repository/io/fizeau/fizeau-core"));
+            final String version = writeRepository(project.resolve("repository/io/fizeau"));
             writeProject(project, launcher, version);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write " + project + ": " + e.getMessage(), e);
@@ -171,32 +171,34 @@ final class NewCommand implements Callable<Integer> {
      *
      * @return their version, which includes a content hash because Maven caches by version.
      */
-    private static String writeRepository(final Path artifact) throws IOException {
-        Files.createDirectories(artifact);
-        final Path mainJar = artifact.resolve("main.jar");
-        final Path tckJar = artifact.resolve("kit.jar");
-        final Path sourcesJar = artifact.resolve("sources.jar");
+    private static String writeRepository(final Path group) throws IOException {
+        Files.createDirectories(group);
+        final Path mainJar = group.resolve("main.jar");
+        final Path tckJar = group.resolve("tck.jar");
         final String tckPrefix = CORE + "/tck/";
         pack(Transport.class, CORE, mainJar, file -> !file.contains(tckPrefix));
-        pack(
-                TransportConformance.class,
-                CORE,
-                tckJar,
-                file -> file.contains(tckPrefix) && !file.matches(".*IT(\\$.*)?\\.class"));
-        pack(NewCommand.class, TEMPLATES + "/sources", sourcesJar, file -> true);
+        pack(TransportConformance.class, CORE, tckJar, file -> file.contains(tckPrefix));
         final String version = BuildInfo.currentVersion().replace("-SNAPSHOT", "")
                 + '-'
                 + (BuildInfo.sha256(mainJar) + BuildInfo.sha256(tckJar)).replaceAll("(.{6}).{58}", "$1");
-        final Path directory = Files.createDirectories(artifact.resolve(version));
-        final String baseName = "fizeau-core-" + version;
-        Files.move(mainJar, directory.resolve(baseName + ".jar"));
-        Files.move(tckJar, directory.resolve(baseName + "-tck.jar"));
-        Files.move(sourcesJar, directory.resolve(baseName + "-sources.jar"));
+        final Path coreDirectory = install(mainJar, "fizeau-core", version);
+        final Path sourcesJar = coreDirectory.resolve("fizeau-core-" + version + "-sources.jar");
+        pack(NewCommand.class, TEMPLATES + "/sources", sourcesJar, file -> true);
+        install(tckJar, "fizeau-tck", version);
+        return version;
+    }
+
+    /** Moves a jar from its group's directory to the directory of its version, which it returns, and adds the pom. */
+    private static Path install(final Path jar, final String artifactId, final String version) throws IOException {
+        final Path directory =
+                Files.createDirectories(jar.resolveSibling(artifactId).resolve(version));
+        final String baseName = artifactId + '-' + version;
+        Files.move(jar, directory.resolve(baseName + ".jar"));
         try (ClassPathRoot templates = ClassPathRoot.of(NewCommand.class)) {
-            final Path pom = templates.root().resolve(TEMPLATES).resolve("fizeau-core.pom");
+            final Path pom = templates.root().resolve(TEMPLATES).resolve(artifactId + ".pom");
             write(directory.resolve(baseName + ".pom"), substituteVersions(Files.readString(pom), version));
         }
-        return version;
+        return directory;
     }
 
     private static String substituteVersions(final String template, final String fizeauVersion) {

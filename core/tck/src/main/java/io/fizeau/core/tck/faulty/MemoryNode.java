@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -204,7 +205,7 @@ final class MemoryNode implements Node {
 
     private int doWork(final int limit) {
         int workCount = 0;
-        for (final MemoryListener listener : listeners.get()) {
+        for (final MemoryListener listener : Objects.requireNonNull(listeners.get())) {
             workCount += accept(listener);
         }
         int messages = 0;

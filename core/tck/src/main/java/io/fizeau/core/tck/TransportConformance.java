@@ -33,8 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * The technology compatibility kit (TCK), which a transport must pass for its benchmark results to be meaningful.
  *
- * <p>To run it, add JUnit and {@code io.fizeau:fizeau-core} (type {@code test-jar}, classifier {@code tck}) to the test
- * class path, and extend this class:
+ * <p>To run it, add JUnit and {@code io.fizeau:fizeau-tck} to the test class path, and extend this class:
  *
  * <pre>{@code
  * final class MyTransportConformanceIT extends TransportConformance {
@@ -162,8 +161,11 @@ public abstract class TransportConformance
 
     @BeforeEach
     final void createFixture() {
-        fixture =
-                new TckFixture(registry, parsedSpec, this::remoteJvm, timeout().toNanos());
+        fixture = new TckFixture(
+                Objects.requireNonNull(registry),
+                Objects.requireNonNull(parsedSpec),
+                this::remoteJvm,
+                timeout().toNanos());
     }
 
     @AfterEach
