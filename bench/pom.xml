@@ -96,10 +96,6 @@
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-tck</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-    </dependency>
     <!-- These only order the build: the launcher, the release and the tests need the plug-ins. They add nothing to a class path. -->
     <dependency>
       <groupId>io.fizeau</groupId>
@@ -130,6 +126,11 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
