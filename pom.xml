@@ -488,7 +488,6 @@
           <version>3.11.2</version>
         </plugin>
 
-        <!-- Only in the profile jcstress. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>

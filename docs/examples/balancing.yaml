@@ -1,5 +1,4 @@
 # Which load-balancing policy has the lowest response time?
-# The code is in bench/studies/balancing.
 suites: balancing
 transports: tcp-nio
 rounds: 4

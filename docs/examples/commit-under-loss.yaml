@@ -1,5 +1,4 @@
 # Which transport should Raft use on a lossy network? The loss applies to the client's and the nodes' packets.
-# The code is in bench/studies/consensus.
 suites: ConsensusBenchmark.commit
 transports:
   - tcp-nio+raft

@@ -1,5 +1,4 @@
 # How long is a cluster unavailable after kill -9 of its leader, with a short and a long election timeout?
-# The code is in bench/studies/consensus.
 suites: failover
 transports:
   - udp+raft

@@ -1,5 +1,4 @@
 # What does one subscriber behind a lossy path with 10 ms RTT do to the others?
-# The code is in bench/studies/scale.
 suites: fanout
 transports: [tcp-nio, 'aeron-udp?group=mdc', 'aeron-udp?group=multicast', 'aeron-udp?group=multicast&fc=max']
 rates: 1k

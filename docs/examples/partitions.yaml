@@ -1,5 +1,4 @@
 # How available is each protocol during a partition? All use UDP, because TCP turns a one-way partition into a full one.
-# The code is in bench/studies/consensus.
 suites: failover
 transports:
   - udp+raft

@@ -1,5 +1,4 @@
 # Does a commit take one fsync time, whatever the size of the cluster?
-# The code is in bench/studies/consensus.
 suites: ConsensusBenchmark.commit
 transports: tcp-nio+raft
 rounds: 4

@@ -1,5 +1,4 @@
 # What does one subscriber at a tenth of the rate do to the others?
-# The code is in bench/studies/scale.
 suites: fanout
 transports:
   - tcp-nio

@@ -1,5 +1,4 @@
 # What does one more subscriber cost?
-# The code is in bench/studies/scale.
 suites: fanout
 rounds: 3
 jmh: -r 2s -p subscribers=1,4,16

@@ -214,7 +214,6 @@ class ArchitectureTest {
         slices().matching("io.fizeau.studies.(*)..")
                 .should()
                 .notDependOnEachOther()
-                .allowEmptyShould(true)
                 .check(CLASSES);
     }
 

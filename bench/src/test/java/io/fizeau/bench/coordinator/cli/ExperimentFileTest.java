@@ -16,15 +16,12 @@ import io.fizeau.bench.coordinator.runner.SuiteSource;
 import io.fizeau.bench.coordinator.source.RunContext;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -299,12 +296,7 @@ class ExperimentFileTest {
 
     static Stream<Path> examples() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("../docs/examples"))) {
-            return files
-                    .filter(Files::isRegularFile)
-                    .filter(ExperimentFileTest::isStudyBuilt)
-                    .sorted()
-                    .toList()
-                    .stream();
+            return files.filter(Files::isRegularFile).sorted().toList().stream();
         }
     }
 
@@ -326,16 +318,6 @@ class ExperimentFileTest {
         assertThat(DryRun.of(Path.of("..").toAbsolutePath().normalize(), command, example.toString(), "--out=" + home)
                         .plan())
                 .containsPattern("\\d+ rows?, .* about ");
-    }
-
-    /** An example of a study names its directory in a comment. */
-    private static boolean isStudyBuilt(Path example) {
-        try {
-            Matcher study = Pattern.compile("bench/(studies/\\w+)").matcher(Files.readString(example));
-            return !study.find() || Files.exists(Path.of(study.group(1), "src"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static boolean hasJdk(String version) throws IOException {
