@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Measures the overhead of TLS, AEAD encryption and checksums by message size.
+ * Measures the overhead of TLS and checksums by message size.
  *
  * <p>It uses the same loops as {@link RoundTripBenchmark} and {@link ThroughputBenchmark}. The baseline is the same
  * transport without security. {@code fizeau run} measures both in each round and reports the overhead, paired by round.
@@ -42,8 +42,6 @@ public class SecurityBenchmark extends BaseBenchmark {
             "tls-nio?provider=conscrypt",
             "tls-blocking",
             "tls-blocking?provider=conscrypt",
-            "tcp-nio+aes-gcm",
-            "tcp-nio+chacha20",
             "tcp-nio+crc32c"
         })
         public String transport;

@@ -157,7 +157,7 @@ public final class TransportSuites implements SuiteProvider {
                 "batch", "mean round-trip time, for transports that are too fast to time each message",
                 "openloop", "latency at a fixed rate, free of coordinated omission",
                 "throughput", "one-way messages per second",
-                "security", "latency and throughput with TLS, encryption or checksums",
+                "security", "latency and throughput with TLS or checksums",
                 "recovery", "time to recover one lost packet",
                 "losses", "latency under random packet loss",
                 "goodput", "payload bits per second under packet loss",

@@ -14,7 +14,5 @@ public enum DecodeResult {
      * with {@link io.fizeau.core.transport.CloseReason#PROTOCOL_ERROR}, and the listener counts the connection as
      * rejected.
      */
-    REJECTED,
-    /** A handshake message, which is passed to the {@link LayerHandshake}. Only a transform with a handshake returns this. */
-    HANDSHAKE
+    REJECTED
 }

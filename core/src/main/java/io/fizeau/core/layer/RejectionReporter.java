@@ -29,12 +29,12 @@ public final class RejectionReporter {
         this.counters = counters;
     }
 
-    /** Counts a dropped message, and reports the first drop that has a reason. Called by the delivering thread. */
-    void reportDrop(final Connection connection, final @Nullable String reason) {
+    /** Counts a dropped message, and reports the first drop. Called by the delivering thread. */
+    void reportDrop(final Connection connection, final String reason) {
         if (counters != null) {
             counters.incrementDropped();
         }
-        if (reason != null && !isDropReported) {
+        if (!isDropReported) {
             isDropReported = true;
             report(connection, "dropped a message (further drops are not reported): " + reason);
         }
@@ -43,22 +43,12 @@ public final class RejectionReporter {
     /**
      * Counts and reports a rejection, and closes the underlying connection. The reason is a phrase without a full stop.
      */
-    public void reject(final Connection connection, final @Nullable String reason) {
-        countRejection();
-        report(connection, "closed: " + reason);
-        connection.close();
-    }
-
-    /** Counts and reports that the peer closed the connection during the handshake. */
-    void reportAbortedHandshake(final Connection connection) {
-        countRejection();
-        report(connection, "was closed by the peer during the handshake; the keys of client and server may differ");
-    }
-
-    private void countRejection() {
+    public void reject(final Connection connection, final String reason) {
         if (counters != null) {
             counters.incrementRejected();
         }
+        report(connection, "closed: " + reason);
+        connection.close();
     }
 
     private void report(final Connection connection, final String detail) {

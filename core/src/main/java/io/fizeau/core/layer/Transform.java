@@ -3,12 +3,10 @@ package io.fizeau.core.layer;
 import io.fizeau.core.memory.MemoryAccount;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The encoder and decoder of a {@link TransformLayer}. Each side of each connection has its own instance, which may
- * hold state such as a key or a counter. A transform that must first negotiate with its peer provides a
- * {@link LayerHandshake}.
+ * hold state such as a compressor or a counter.
  *
  * <p><b>Thread safety.</b> The sending thread calls {@link #encode} and {@link #onAccepted}, and the delivering thread
  * calls {@link #decode}. These threads may run concurrently, so the two directions must not share mutable state. If
@@ -49,14 +47,6 @@ public interface Transform extends AutoCloseable {
     DecodeResult decode(DirectBuffer encoded, int offset, int length, DirectBuffer message);
 
     /**
-     * Returns the handshake that must complete before the connection opens, or null (the default) if there is none.
-     * Must return the same instance on each call.
-     */
-    default @Nullable LayerHandshake handshake() {
-        return null;
-    }
-
-    /**
      * Releases off-heap resources after the connection has closed. May run concurrently with {@link #encode} or
      * {@link #decode}, whose output is then discarded. Must be idempotent.
      */
@@ -64,13 +54,10 @@ public interface Transform extends AutoCloseable {
     default void close() {}
 
     /**
-     * Returns why {@link #decode} or the handshake last dropped or rejected a message. The reason is passed to the
-     * error handler; drops are reported once per connection.
-     *
-     * @return a phrase without a full stop that reveals no secrets, or null for a drop that is routine on this
-     *     transport.
+     * Returns why {@link #decode} last dropped or rejected a message, as a phrase without a full stop. The reason is
+     * passed to the error handler; drops are reported once per connection.
      */
-    default @Nullable String rejectionReason() {
+    default String rejectionReason() {
         return "the message is not valid for this layer";
     }
 }

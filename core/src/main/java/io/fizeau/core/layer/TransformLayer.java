@@ -11,13 +11,11 @@ import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import java.util.Set;
 
 /**
- * A layer that encodes each message on sending and decodes it on receipt, for example to add a checksum, encryption or
- * compression. An implementation supplies a {@link Transform}, its maximum overhead per message, and the guarantees that it
- * adds. This interface wraps the nodes, listeners, connections and handlers, propagates all return codes, and does not
- * allocate in steady state.
+ * A layer that encodes each message on sending and decodes it on receipt, for example to add a checksum or
+ * compression. An implementation supplies a {@link Transform} and its maximum overhead per message. This interface wraps
+ * the nodes, listeners, connections and handlers, propagates all return codes, and does not allocate in steady state.
  *
  * <pre>{@code
  * public final class ChecksumLayer implements TransformLayer {
@@ -49,15 +47,6 @@ public interface TransformLayer extends Layer {
     int maxOverheadBytes(Settings settings, int messageBytes);
 
     /**
-     * Returns the guarantees that this layer adds to the guarantees of the underlying stack. The default is none.
-     *
-     * @param settings values for {@link #options()}.
-     */
-    default Set<Guarantee> addedGuarantees(final Settings settings) {
-        return Set.of();
-    }
-
-    /**
      * {@inheritDoc}
      *
      * @throws TransportException if the underlying transport does not preserve message boundaries, or its maximum message
@@ -71,9 +60,7 @@ public interface TransformLayer extends Layer {
         }
         final int maxMessageBytes =
                 TransformNodeConfig.maxMessageBytes(this, settings, underlyingGuarantees.maxMessageBytes());
-        return underlyingGuarantees
-                .with(addedGuarantees(settings).toArray(new Guarantee[0]))
-                .withMaxMessageBytes(maxMessageBytes);
+        return underlyingGuarantees.withMaxMessageBytes(maxMessageBytes);
     }
 
     @Override
@@ -111,13 +98,12 @@ public interface TransformLayer extends Layer {
 
         @Override
         public int poll(final int limit) {
-            return config.handshakeMonitor().poll() + underlyingNode.poll(limit);
+            return underlyingNode.poll(limit);
         }
 
         @Override
         public void close() {
             underlyingNode.close();
-            config.handshakeMonitor().close();
         }
     }
 }

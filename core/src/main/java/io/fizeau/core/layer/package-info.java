@@ -1,4 +1,4 @@
-/** Support for layers that encode and decode individual messages: wrapping, handshakes and rejection counting. */
+/** Support for layers that encode and decode individual messages: wrapping and rejection counting. */
 @NullMarked
 package io.fizeau.core.layer;
 

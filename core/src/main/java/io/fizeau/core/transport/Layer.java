@@ -5,7 +5,7 @@ import io.fizeau.core.settings.Settings;
 import java.util.List;
 
 /**
- * A decorator that adds a function, such as a checksum, encryption or compression, to any transport.
+ * A decorator that adds a function, such as a checksum or compression, to any transport.
  *
  * <p>The spec {@code tcp-nio+crc32c} applies the layer {@code crc32c} to the transport {@code tcp-nio}. Layers are
  * applied from left to right, so the last one is closest to the application.

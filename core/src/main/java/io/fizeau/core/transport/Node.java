@@ -80,9 +80,7 @@ public interface Node extends AutoCloseable {
      * <p>This method does not block, unless the settings select a blocking wait strategy. For example,
      * {@code tcp-nio?wait=select} blocks for up to 100 ms or until {@link #close()} is called.
      *
-     * <p>With {@link IoModel#THREAD_PER_CONNECTION}, this method may have no work of its own. While layer handshakes
-     * are pending, however, each call polls one of those connections, round-robin, and blocks as
-     * {@link Connection#poll(int)} does.
+     * <p>With {@link IoModel#THREAD_PER_CONNECTION}, this method may have no work of its own.
      *
      * @param limit the maximum number of messages to deliver, at least 1.
      * @return the work count, which covers delivered messages, accepted or closed connections, and I/O progress. 0

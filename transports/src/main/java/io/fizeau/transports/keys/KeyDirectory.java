@@ -156,8 +156,7 @@ public final class KeyDirectory {
             throw TransportException.badRequest(directory + " is not a key directory");
         }
         OwnerOnlyFiles.requireOwnerOnly(directory);
-        for (final String name :
-                new String[] {KeyFiles.IDENTITY_FILE, KeyFiles.PASSWORD_FILE, KeyFiles.PRE_SHARED_KEY_FILE}) {
+        for (final String name : new String[] {KeyFiles.IDENTITY_FILE, KeyFiles.PASSWORD_FILE}) {
             if (!Files.isRegularFile(directory.resolve(name))) {
                 throw TransportException.badRequest("the keys in " + directory + " are not complete, " + name
                         + " is missing: if the directory holds nothing else, " + RECREATE_ADVICE);
@@ -174,24 +173,6 @@ public final class KeyDirectory {
     /** Returns the path of the directory. */
     public Path path() {
         return path;
-    }
-
-    /**
-     * Returns a copy of the pre-shared key from which the AEAD layers derive their keys. The caller should zero it
-     * after use.
-     *
-     * @return {@value KeyFiles#PRE_SHARED_KEY_BYTES} bytes.
-     * @throws TransportException if the file is unreadable or has the wrong length.
-     */
-    public byte[] preSharedKey() {
-        final byte[] key = read(KeyFiles.PRE_SHARED_KEY_FILE);
-        if (key.length != KeyFiles.PRE_SHARED_KEY_BYTES) {
-            throw unusableFileError(
-                    KeyFiles.PRE_SHARED_KEY_FILE,
-                    "it has " + key.length + " bytes and must have " + KeyFiles.PRE_SHARED_KEY_BYTES,
-                    null);
-        }
-        return key;
     }
 
     /**

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Generates a key directory: an EC key with a self-signed certificate, created by the running JDK's {@code keytool},
- * and a random pre-shared key. The directory appears atomically. Stateless.
+ * Generates a key directory: an EC key with a self-signed certificate, created by the running JDK's {@code keytool}.
+ * The directory appears atomically. Stateless.
  */
 public final class KeyDirectoryGenerator {
     private static final int PASSWORD_BYTES = 24;
@@ -85,9 +85,8 @@ public final class KeyDirectoryGenerator {
 
     private static void generateFiles(final Path directory, final CertificateValidity validity)
             throws IOException, GeneralSecurityException {
-        final SecureRandom random = new SecureRandom();
         final byte[] secret = new byte[PASSWORD_BYTES];
-        random.nextBytes(secret);
+        new SecureRandom().nextBytes(secret);
         final String password = Base64.getUrlEncoder().encodeToString(secret);
         final Path passwordFile = directory.resolve(KeyFiles.PASSWORD_FILE);
         OwnerOnlyFiles.write(passwordFile, password.getBytes(StandardCharsets.US_ASCII));
@@ -105,9 +104,6 @@ public final class KeyDirectoryGenerator {
         OwnerOnlyFiles.restrictToOwner(identityFile);
         OwnerOnlyFiles.write(
                 directory.resolve(KeyFiles.CERTIFICATE_FILE), certificatePem(identityFile, password.toCharArray()));
-        final byte[] preSharedKey = new byte[KeyFiles.PRE_SHARED_KEY_BYTES];
-        random.nextBytes(preSharedKey);
-        OwnerOnlyFiles.write(directory.resolve(KeyFiles.PRE_SHARED_KEY_FILE), preSharedKey);
         // Prevents committing keys that are created in a working tree.
         OwnerOnlyFiles.write(directory.resolve(".gitignore"), "*\n".getBytes(StandardCharsets.US_ASCII));
     }

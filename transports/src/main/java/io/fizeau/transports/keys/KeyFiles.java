@@ -2,9 +2,6 @@ package io.fizeau.transports.keys;
 
 /** The names and formats of the files in a key directory. */
 final class KeyFiles {
-    /** The length of a pre-shared key. */
-    static final int PRE_SHARED_KEY_BYTES = 32;
-
     static final String ALIAS = "fizeau";
     static final String STORE_TYPE = "PKCS12";
 
@@ -12,7 +9,6 @@ final class KeyFiles {
     static final String PASSWORD_FILE = "password";
     static final String CERTIFICATE_FILE = "certificate.pem";
     static final String PEERS_FILE = "peers.pem";
-    static final String PRE_SHARED_KEY_FILE = "pre-shared.key";
 
     private KeyFiles() {}
 }

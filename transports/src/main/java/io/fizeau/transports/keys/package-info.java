@@ -1,4 +1,4 @@
-/** The key directory: a private key and certificate for TLS, and a pre-shared key for the AEAD layers. */
+/** The key directory: a private key and certificate for TLS. */
 @NullMarked
 package io.fizeau.transports.keys;
 

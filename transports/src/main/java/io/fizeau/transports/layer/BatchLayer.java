@@ -289,7 +289,7 @@ public final class BatchLayer extends NamedLayer {
                 return append(target, buffer, offset, length);
             } catch (final MemoryBudgetExceededException e) {
                 isRejected = true;
-                rejections.reject(target, e.getMessage());
+                rejections.reject(target, String.valueOf(e.getMessage()));
                 return SendStatus.CLOSED;
             }
         }

@@ -1,4 +1,4 @@
-/** Layers for checksums, AEAD encryption, compression and batching. */
+/** Layers for checksums, compression and batching. */
 @NullMarked
 package io.fizeau.transports.layer;
 

@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
+import java.security.PublicKey;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -39,18 +41,22 @@ class KeyDirectoryIT {
         assertThat(permissions(directory.getParent())).isEqualTo("rwx------");
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files)
-                    .hasSize(5)
+                    .hasSize(4)
                     .allSatisfy(file -> assertThat(permissions(file)).isEqualTo("rw-------"));
         }
-        assertThat(keys.preSharedKey()).hasSize(KeyFiles.PRE_SHARED_KEY_BYTES);
         assertThat(keys.keyManagers()).isNotEmpty();
     }
 
     @Test
-    void shouldGenerateDistinctSecrets() {
-        final KeyDirectory own = KeyDirectory.open(TestKeys.directory());
-        final KeyDirectory foreign = KeyDirectory.open(TestKeys.foreign());
-        assertThat(own.preSharedKey()).isNotEqualTo(foreign.preSharedKey()).isEqualTo(own.preSharedKey());
+    void shouldGenerateDistinctSecrets() throws Exception {
+        assertThat(Files.readString(TestKeys.directory().resolve(KeyFiles.PASSWORD_FILE)))
+                .isNotEqualTo(Files.readString(TestKeys.foreign().resolve(KeyFiles.PASSWORD_FILE)));
+        assertThat(publicKey(TestKeys.directory())).isNotEqualTo(publicKey(TestKeys.foreign()));
+    }
+
+    private static PublicKey publicKey(final Path directory) throws Exception {
+        final KeyStore trustStore = KeyDirectory.open(directory).trustStore();
+        return trustStore.getCertificate(trustStore.aliases().nextElement()).getPublicKey();
     }
 
     @Test
@@ -80,14 +86,14 @@ class KeyDirectoryIT {
     @Test
     void shouldNotOverwriteExistingKeys() throws IOException {
         final Path directory = copyOf(TestKeys.directory());
-        final byte[] before = Files.readAllBytes(directory.resolve(KeyFiles.PRE_SHARED_KEY_FILE));
+        final byte[] before = Files.readAllBytes(directory.resolve(KeyFiles.IDENTITY_FILE));
         assertThat(KeyDirectoryGenerator.generateIfAbsent(directory)).isFalse();
-        assertThat(Files.readAllBytes(directory.resolve(KeyFiles.PRE_SHARED_KEY_FILE)))
+        assertThat(Files.readAllBytes(directory.resolve(KeyFiles.IDENTITY_FILE)))
                 .isEqualTo(before);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"identity.p12", "password", "pre-shared.key", "."})
+    @ValueSource(strings = {"identity.p12", "password", "."})
     void shouldRejectFilesAccessibleToOthers(final String name) throws IOException {
         final Path directory = copyOf(TestKeys.directory());
         final Path open = directory.resolve(name).normalize();
@@ -101,7 +107,7 @@ class KeyDirectoryIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"identity.p12", "password", "pre-shared.key", "."})
+    @ValueSource(strings = {"identity.p12", "password", "."})
     void shouldRejectFilesOwnedByAnotherUser(final String name) throws IOException {
         final Path directory = copyOf(TestKeys.directory());
         final Path foreignPath = directory.resolve(name).normalize();
@@ -113,7 +119,7 @@ class KeyDirectoryIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"identity.p12", "password", "pre-shared.key"})
+    @ValueSource(strings = {"identity.p12", "password"})
     void shouldReportMissingFile(final String name) throws IOException {
         final Path directory = copyOf(TestKeys.directory());
         Files.delete(directory.resolve(name));
@@ -140,14 +146,12 @@ class KeyDirectoryIT {
         final Path directory = copyOf(TestKeys.directory());
         final String password = Files.readString(directory.resolve(KeyFiles.PASSWORD_FILE));
         Files.write(directory.resolve(KeyFiles.IDENTITY_FILE), new byte[] {1, 2, 3});
-        Files.write(directory.resolve(KeyFiles.PRE_SHARED_KEY_FILE), new byte[31]);
         final KeyDirectory keys = KeyDirectory.open(directory);
         assertThatThrownBy(keys::keyManagers)
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("identity.p12 cannot be used")
                 .message()
                 .doesNotContain(password);
-        assertThatThrownBy(keys::preSharedKey).hasMessageContaining("31 bytes");
         assertThat(keys.toString()).doesNotContain(password);
     }
 

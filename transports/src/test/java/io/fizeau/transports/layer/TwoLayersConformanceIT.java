@@ -1,7 +1,6 @@
 package io.fizeau.transports.layer;
 
 import io.fizeau.core.tck.TransportConformance;
-import io.fizeau.transports.keys.TestKeys;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the TCK for two stacked layers over a blocking transport. */
@@ -9,6 +8,6 @@ import org.junit.jupiter.api.Tag;
 final class TwoLayersConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "tcp-blocking?threading=internal+aes-gcm?keys=" + TestKeys.directory() + "+crc32c";
+        return "tcp-blocking?threading=internal+lz4+crc32c";
     }
 }

@@ -14,7 +14,6 @@ import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.keys.TestKeys;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -44,19 +43,18 @@ class ConcurrentSendIT {
                 "tcp-nio?threading=internal",
                 "tcp-nio?threading=internal&sends=batched",
                 "tcp-nio?threading=internal+crc32c",
-                "tcp-nio?threading=internal+aes-gcm?keys=KEYS",
-                "tcp-nio?threading=internal&sends=batched+crc32c+chacha20?keys=KEYS",
+                "tcp-nio?threading=internal+lz4",
+                "tcp-nio?threading=internal&sends=batched+crc32c+lz4",
                 "uds?threading=internal",
                 "tcp-blocking?threading=internal",
                 "tcp-blocking?threading=internal&sends=batched",
                 "tcp-blocking?threading=internal+crc32c",
-                "tcp-blocking?threading=internal+aes-gcm?keys=KEYS",
+                "tcp-blocking?threading=internal+lz4",
                 "uds?wait=block&threading=internal",
                 "uds?wait=block&threading=internal&sends=batched"
             })
     void shouldDeliverExactlyOnceWhenCallbackAndUserThreadSendConcurrently(final String spec) {
-        final ConfiguredTransport transport = Transports.installed()
-                .resolve(spec.replace("KEYS", TestKeys.directory().toString()));
+        final ConfiguredTransport transport = Transports.installed().resolve(spec);
         final MessageCountingHandler counter = new MessageCountingHandler();
         final CallbackSender callbackSender = new CallbackSender();
         try (Node server = transport.open(NodeContext.named("server", errors::add));

@@ -106,7 +106,7 @@ final class CheckCommand implements Callable<Integer> {
             }
             return Relaunch.inNamespace(commandLine);
         }
-        KeyProvisioner.prepare(registry, transport, terminal.out());
+        KeyProvisioner.prepare(transport, terminal.out());
         transport.checkProcess();
         final List<TckTestResult> results = new ArrayList<>();
         try (GracefulShutdown shutdown = new GracefulShutdown()) {

@@ -101,8 +101,8 @@ final class ServeCommand implements Callable<Integer> {
                     "--transport " + spec + " is an in-process transport and cannot be served");
         }
         final Address address = bindAddress == null ? transport.loopbackAddress() : Address.parse(bindAddress);
-        KeyProvisioner.prepare(registry, transport, out)
-                .forEach(keyDirectory ->
+        KeyProvisioner.prepare(transport, out)
+                .ifPresent(keyDirectory ->
                         out.println("Clients on other hosts need a copy of " + keyDirectory + " (scp -pr)."));
         if (manifestFile != null) {
             RemoteManifest.write(manifestFile, spec, BuildInfo.read(home));

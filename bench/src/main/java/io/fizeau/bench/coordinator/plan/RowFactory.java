@@ -162,9 +162,12 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         }
         final Optional<ConfiguredTransport> baseline = registry.baselineOf(transport);
         if (baseline.isEmpty()) {
+            final String reason = transport.guarantees().has(Guarantee.ENCRYPTED)
+                    ? "it has no plaintext baseline: compare it with another transport in another suite"
+                    : "it has neither: select a transport with TLS, such as tls-nio";
             skip(
                     transport,
-                    "suite " + benchmark.suiteName() + " measures the overhead of TLS or a layer, and it has neither");
+                    "suite " + benchmark.suiteName() + " measures the overhead of TLS or a layer, and " + reason);
             return Map.of();
         }
         final Map<PlannedRow, ConfiguredTransport> rows = rows(benchmark, baseline.get());

@@ -146,9 +146,7 @@ public final class SuiteSource implements BenchmarkSource {
             return;
         }
         for (final ConfiguredTransport transport : plan.rows().transports()) {
-            plan.experiment()
-                    .variants()
-                    .forEach(variant -> KeyProvisioner.prepare(variants.registry(variant), transport, context.out()));
+            KeyProvisioner.prepare(transport, context.out());
             if (transport.hasFixedRequest()) {
                 try (WorkloadFiles files = new WorkloadFiles()) {
                     files.addSecrets(

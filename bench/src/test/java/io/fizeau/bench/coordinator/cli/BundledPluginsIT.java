@@ -48,6 +48,15 @@ class BundledPluginsIT {
                 .isEmpty();
     }
 
+    @Test
+    void shouldTellWhyTheSuiteSecurityCannotMeasureQuic() throws Exception {
+        String arguments = "run --dry-run --suites security --transports quic";
+        try (FizeauProcess fizeau = FizeauProcess.start(home, arguments.split(" "))) {
+            assertThat(fizeau.exitStatus()).isEqualTo(2);
+            assertThat(fizeau.err()).contains("quic cannot be measured", "no plaintext baseline");
+        }
+    }
+
     /** The TCK checks that each declaration is true. */
     @Test
     void shouldGiveEveryTransportOverTcpTheSameCongestionControl() throws IOException {

@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,7 +30,7 @@ class KeysIT {
     @Test
     void shouldCreateOwnerOnlyKeysOnFirstUseAndKeepThemSecret() throws Exception {
         Path keys = home.resolve("mine/keys");
-        String spec = "tls-nio?keys=" + keys + "+aes-gcm?keys=" + keys;
+        String spec = "tls-nio?keys=" + keys;
         String run = fizeau(
                 0,
                 "run",
@@ -46,10 +48,10 @@ class KeysIT {
                 "20ms",
                 "-r",
                 "20ms");
-        assertThat(run).containsOnlyOnce("Created keys for TLS and AEAD layers in " + keys);
+        assertThat(run).containsOnlyOnce("Created keys for TLS in " + keys);
         try (Stream<Path> files = Files.walk(keys)) {
             assertThat(files)
-                    .hasSize(6)
+                    .hasSize(5)
                     .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                             .endsWith("------"));
         }
@@ -92,12 +94,14 @@ class KeysIT {
         }
     }
 
-    private static List<String> secretsOf(Path keys) throws IOException {
-        byte[] shared = Files.readAllBytes(keys.resolve("pre-shared.key"));
+    private static List<String> secretsOf(Path keys) throws IOException, GeneralSecurityException {
+        String password = Files.readString(keys.resolve("password"));
+        KeyStore store = KeyStore.getInstance(keys.resolve("identity.p12").toFile(), password.toCharArray());
+        byte[] privateKey = store.getKey("fizeau", password.toCharArray()).getEncoded();
         return List.of(
-                Files.readString(keys.resolve("password")),
-                new String(shared, StandardCharsets.ISO_8859_1),
-                HexFormat.of().formatHex(shared),
-                Base64.getEncoder().withoutPadding().encodeToString(shared));
+                password,
+                new String(privateKey, StandardCharsets.ISO_8859_1),
+                HexFormat.of().formatHex(privateKey),
+                Base64.getEncoder().withoutPadding().encodeToString(privateKey));
     }
 }

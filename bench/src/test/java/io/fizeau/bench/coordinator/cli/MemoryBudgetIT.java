@@ -71,7 +71,7 @@ class MemoryBudgetIT {
                         .map(transport -> transport.name() + keys(transport.options())),
                 registry.layers().values().stream()
                         .filter(layer -> !(layer instanceof ClusterProtocol))
-                        .map(layer -> "tcp-nio+" + layer.name() + keys(layer.options())));
+                        .map(layer -> "tcp-nio+" + layer.name()));
     }
 
     static Stream<String> crossProcessSpecs() {

@@ -196,7 +196,7 @@ class MultiHostIT {
     void shouldUseOwnerOnlyKeysForOneRunAndDeleteThem() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
             FizeauProcess run = hosts.fizeau(
-                    "run --hosts box1,box2 --rounds 1 --transports tls-nio+aes-gcm",
+                    "run --hosts box1,box2 --rounds 1 --transports tls-nio",
                     SHORT_RUN.subList(2, SHORT_RUN.size()),
                     "-r",
                     "1s");
@@ -214,7 +214,7 @@ class MultiHostIT {
             assertThat(hosts.forkNotes()).isNotEmpty();
             hosts.awaitNoProcesses();
             assertThat(hosts.find("password")).isEmpty();
-            assertThat(hosts.find("pre-shared.key")).isEmpty();
+            assertThat(hosts.find("identity.p12")).isEmpty();
             assertThat(hosts.runFolder().resolve("manifest.json")).content().doesNotContain(password);
         }
     }

@@ -97,7 +97,7 @@ class SuiteRowsTest {
 
     @Test
     void shouldMeasureEachUnsecuredBaselineOnce() {
-        String transports = "tcp-nio+crc32c,tcp-nio+aes-gcm,tcp-nio,tcp-nio?noDelay=false+crc32c";
+        String transports = "tcp-nio+crc32c,tcp-nio+deflate,tcp-nio,tcp-nio?noDelay=false+crc32c";
 
         assertThat(plan("SecurityBenchmark.closed", settings(transports, "32", "", ""))
                         .rows())
@@ -105,7 +105,7 @@ class SuiteRowsTest {
                 .containsExactly(
                         "tcp-nio",
                         "tcp-nio+crc32c",
-                        "tcp-nio+aes-gcm",
+                        "tcp-nio+deflate",
                         "tcp-nio?noDelay=false",
                         "tcp-nio?noDelay=false+crc32c");
     }

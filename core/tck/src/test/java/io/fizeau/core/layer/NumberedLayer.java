@@ -2,10 +2,8 @@ package io.fizeau.core.layer;
 
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import java.util.List;
-import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -16,6 +14,7 @@ import org.agrona.MutableDirectBuffer;
  */
 final class NumberedLayer implements TransformLayer {
     static final Option<Boolean> COPIES = Option.flag("copies", false, "whether decode copies");
+    static final Option<Boolean> DROPS = Option.flag("drops", false, "whether an invalid message is only dropped");
 
     @Override
     public String name() {
@@ -29,12 +28,7 @@ final class NumberedLayer implements TransformLayer {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(COPIES);
-    }
-
-    @Override
-    public Set<Guarantee> addedGuarantees(final Settings settings) {
-        return Set.of(Guarantee.AUTHENTICATED); // not true, but lets tests observe the addition
+        return List.of(COPIES, DROPS);
     }
 
     @Override
@@ -45,6 +39,7 @@ final class NumberedLayer implements TransformLayer {
     @Override
     public TransformSource source(final Settings settings, final Guarantees below) {
         final boolean copies = settings.get(COPIES);
+        final DecodeResult invalidResult = settings.get(DROPS) ? DecodeResult.DROPPED : DecodeResult.REJECTED;
         return isClient -> new Transform() {
             private final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
             private long sent;
@@ -67,7 +62,7 @@ final class NumberedLayer implements TransformLayer {
             public DecodeResult decode(
                     final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
                 if (length < Long.BYTES || encoded.getLong(offset) != received++) {
-                    return DecodeResult.REJECTED;
+                    return invalidResult;
                 }
                 if (copies) {
                     copy.putBytes(0, encoded, offset + Long.BYTES, length - Long.BYTES);

@@ -54,7 +54,6 @@ final class TransformLayerTest {
 
         assertThat(maxBytes + Long.BYTES + maxBytes / 100).isLessThanOrEqualTo(below);
         assertThat(maxBytes + 1 + Long.BYTES + (maxBytes + 1) / 100).isGreaterThan(below);
-        assertThat(layered.guarantees().has(Guarantee.AUTHENTICATED)).isTrue();
         assertThat(layered.guarantees().has(Guarantee.ORDERED)).isTrue();
     }
 
@@ -107,6 +106,32 @@ final class TransformLayerTest {
     }
 
     @Test
+    void shouldCountAllDropsAndReportTheFirst() {
+        final List<Throwable> errors = new ArrayList<>();
+        try (Node node =
+                transports.resolve("memory+numbered?drops=true").open(NodeContext.named("node", errors::add))) {
+            final Listener listener = node.listen(layered.loopbackAddress(), serverHandler);
+            final Connection rawClient = plainNode.connect(listener.address(), clientHandler);
+            poll(node);
+
+            for (final int length : new int[] {1, 2, 3, Long.BYTES + 5}) {
+                assertThat(rawClient.send(message, 0, length)).isEqualTo(SendStatus.ACCEPTED);
+            }
+            poll(node);
+
+            assertThat(serverHandler.lengths).containsExactly(5);
+            assertThat(serverHandler.reason).isNull();
+            assertThat(listener.droppedCount()).isEqualTo(3);
+            assertThat(listener.rejectedCount()).isZero();
+            assertThat(errors)
+                    .singleElement()
+                    .asString()
+                    .endsWith(
+                            " dropped a message (further drops are not reported): the message is not valid for this layer");
+        }
+    }
+
+    @Test
     void shouldCloseConnectionToServerWithoutTheLayer() {
         final Listener listener = plainNode.listen(plain.loopbackAddress(), serverHandler);
         layeredNode.connect(listener.address(), clientHandler);
@@ -154,9 +179,13 @@ final class TransformLayerTest {
     }
 
     private void poll() {
+        poll(layeredNode);
+    }
+
+    private void poll(final Node node) {
         for (int i = 0; i < POLLS; i++) {
             plainNode.poll(10);
-            layeredNode.poll(10);
+            node.poll(10);
         }
     }
 
