@@ -39,18 +39,21 @@ public record ManagedProcess(
     public static final String TMP = "{tmp}";
 
     /** The option that sets the working directory. */
-    public static final Option<String> DIRECTORY =
-            Option.text("directory", "", "working directory of the managed process");
+    public static final Option<String> DIRECTORY = Option.text(
+                    "directory", "", "working directory of the managed process")
+            .describingServer();
 
-    private static final Option<String> CONFIG_FILE =
-            Option.text("config", "", "configuration file with placeholders; the command names it as " + CONFIG);
+    private static final Option<String> CONFIG_FILE = Option.text(
+                    "config", "", "configuration file with placeholders; the command names it as " + CONFIG)
+            .describingServer();
 
     private static final Option<Duration> START_TIMEOUT = Option.duration(
-            "startTimeout",
-            Duration.ofSeconds(20),
-            Duration.ofMillis(1),
-            Duration.ofMinutes(1),
-            "time within which the managed process must be ready");
+                    "startTimeout",
+                    Duration.ofSeconds(20),
+                    Duration.ofMillis(1),
+                    Duration.ofMinutes(1),
+                    "time within which the managed process must be ready")
+            .describingServer();
 
     /** Validates the command and the pattern. */
     public ManagedProcess {
@@ -121,13 +124,17 @@ public record ManagedProcess(
 
     private static Option<String> commandOption(final String defaultCommand) {
         return Option.text(
-                "command", defaultCommand, "shell command of the managed process, with " + HOST + " and " + PORT);
+                        "command",
+                        defaultCommand,
+                        "shell command of the managed process, with " + HOST + " and " + PORT)
+                .describingServer();
     }
 
     private static Option<String> readyOption(final String defaultPattern) {
         return Option.text(
-                "ready",
-                defaultPattern,
-                "regular expression for the output that shows readiness; else the TCP port does");
+                        "ready",
+                        defaultPattern,
+                        "regular expression for the output that shows readiness; else the TCP port does")
+                .describingServer();
     }
 }

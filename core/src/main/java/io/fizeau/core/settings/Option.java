@@ -30,6 +30,7 @@ public final class Option<T> {
     private final String description;
     private final Function<String, T> parser;
     private final Map<Relief, Optional<T>> remedies; // empty stands for a larger value
+    private final boolean describesServer;
 
     private Option(
             final String name,
@@ -37,7 +38,7 @@ public final class Option<T> {
             final String allowedValues,
             final String description,
             final Function<String, T> parser) {
-        this(name, defaultValue, allowedValues, description, parser, Map.of());
+        this(name, defaultValue, allowedValues, description, parser, Map.of(), false);
     }
 
     private Option(
@@ -46,7 +47,8 @@ public final class Option<T> {
             final String allowedValues,
             final String description,
             final Function<String, T> parser,
-            final Map<Relief, Optional<T>> remedies) {
+            final Map<Relief, Optional<T>> remedies,
+            final boolean describesServer) {
         if (!NAME_PATTERN.matcher(name).matches()) {
             throw new IllegalArgumentException("option name '" + name + "' is not of the form " + NAME_PATTERN);
         }
@@ -56,6 +58,7 @@ public final class Option<T> {
         this.description = description;
         this.parser = parser;
         this.remedies = Map.copyOf(remedies);
+        this.describesServer = describesServer;
     }
 
     /**
@@ -168,7 +171,20 @@ public final class Option<T> {
     private Option<T> withRemedy(final Relief relief, final Optional<T> value) {
         final Map<Relief, Optional<T>> all = new HashMap<>(remedies);
         all.put(relief, value);
-        return new Option<>(name, defaultValue, allowedValues, description, parser, all);
+        return new Option<>(name, defaultValue, allowedValues, description, parser, all, describesServer);
+    }
+
+    /**
+     * Returns a copy which declares that the option describes the server or the request, and not the client.
+     * Specs that differ only in such options count as one transport: they share a name and a TCK result.
+     */
+    public Option<T> describingServer() {
+        return new Option<>(name, defaultValue, allowedValues, description, parser, remedies, true);
+    }
+
+    /** Returns whether the option was declared with {@link #describingServer()}. */
+    public boolean describesServer() {
+        return describesServer;
     }
 
     /**

@@ -37,19 +37,22 @@ public final class RequestOptions {
                     10_000,
                     "the maximum number of connections, which are opened on demand; unless it is set, throughput uses "
                             + DEFAULT_CLOSED_LOOP_CONNECTIONS)
-            .relieving(Relief.WINDOW);
+            .relieving(Relief.WINDOW)
+            .describingServer();
 
     /** The requests in flight on one connection. */
-    public static final Option<Integer> STREAMS =
-            Option.integer("streams", 1, 1, 1_000, "the maximum number of concurrent streams of an HTTP/2 connection");
+    public static final Option<Integer> STREAMS = Option.integer(
+                    "streams", 1, 1, 1_000, "the maximum number of concurrent streams of an HTTP/2 connection")
+            .describingServer();
 
     /** The time from the send to the end of the response. */
     public static final Option<Duration> TIMEOUT = Option.duration(
-            "requestTimeout",
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(30),
-            "the time after which a request has failed");
+                    "requestTimeout",
+                    Duration.ofSeconds(5),
+                    Duration.ofSeconds(1),
+                    Duration.ofSeconds(30),
+                    "the time after which a request has failed")
+            .describingServer();
 
     /** A properties file with the values that must not appear in a spec, because a run stores its specs. */
     public static final Option<String> SECRETS_FILE =

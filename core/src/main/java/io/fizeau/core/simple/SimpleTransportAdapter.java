@@ -27,8 +27,9 @@ import java.util.concurrent.TimeUnit;
 /** Presents a {@link SimpleTransport} as a {@link Transport}. The registry applies it; plug-ins do not. Thread-safe. */
 public final class SimpleTransportAdapter implements Transport {
     /** The option of a client-only transport that names a running server, so that no process is started. */
-    public static final Option<String> ADDRESS =
-            Option.text("address", "", "host:port of a running server, for 'fizeau check'; 'fizeau run' has --server");
+    public static final Option<String> ADDRESS = Option.text(
+                    "address", "", "host:port of a running server, for 'fizeau check'; 'fizeau run' has --server")
+            .describingServer();
 
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(5);
 

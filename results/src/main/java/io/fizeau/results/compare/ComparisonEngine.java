@@ -12,7 +12,6 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Aggregation;
@@ -172,8 +171,7 @@ final class ComparisonEngine {
     }
 
     private static boolean isSameTransport(final RowPairing pairing) {
-        return TransportParameter.client(pairing.baselineKey().transport())
-                .equals(TransportParameter.client(pairing.key().transport()));
+        return pairing.rows().map(RunRow::client).distinct().count() == 1;
     }
 
     private Verdict preTestVerdict(final SideValues baseline, final SideValues candidate, final RatioEstimate ratio) {

@@ -3,6 +3,7 @@ package io.fizeau.results.compare;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.metric.ClockResolution;
+import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestTransport;
 import java.util.Arrays;
@@ -48,6 +49,7 @@ final class ManifestFields {
         putAll(fields, "build.", manifest.build());
         putAll(fields, "host.", manifest.host());
         putAll(fields, "jvm.", manifest.jvm());
+        fields.remove("jvm." + JvmDescription.OPTIONS_KEY); // jvm.arguments includes them
 
         for (final ManifestTransport transport : manifest.transports()) {
             final String name = TRANSPORTS_PREFIX + transport.spec() + '.';

@@ -10,4 +10,9 @@ import io.fizeau.results.validity.Validity;
  *
  * @param key the row's key, with the JMH conditions that distinguish it in any run.
  */
-record RunRow(RowKey key, Run run, Row row, Validity validity) {}
+record RunRow(RowKey key, Run run, Row row, Validity validity) {
+    /** Returns the spec of the row's transport without its server options. */
+    String client() {
+        return run.manifest().serverOptions().client(key.transport());
+    }
+}

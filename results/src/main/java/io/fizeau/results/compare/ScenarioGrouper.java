@@ -12,7 +12,6 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.DefaultBaseline;
@@ -142,7 +141,7 @@ final class ScenarioGrouper {
     private List<String> qualifiers(final SuiteDescriptor suite) {
         final boolean transportsDiffer = plan.variants().stream()
                         .map(Variant::transport)
-                        .map(TransportParameter::client)
+                        .map(run.manifest().serverOptions()::client)
                         .distinct()
                         .count()
                 > 1;

@@ -89,7 +89,9 @@ final class ReportTitle {
     private static String name(final Run run, final Scenario scenario, final ScenarioMember member) {
         if (scenario.comparedParameter().equals(SuiteDescriptor.TRANSPORT)) {
             final String spec = member.key().transport();
-            return TransportParameter.serverOptions(spec).getOrDefault("url", run.transportName(spec));
+            return run.transport(member.key())
+                    .map(transport -> TransportParameter.parse(spec).options().get(transport.titleOption()))
+                    .orElseGet(() -> run.transportName(spec));
         }
         return member.key().variant().isEmpty() ? member.name() : member.key().variant();
     }

@@ -4,7 +4,6 @@ import io.fizeau.results.document.Document;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * The JVM that a fork reported.
@@ -14,11 +13,8 @@ import java.util.regex.Pattern;
  * @param options the JVM options without the harness's defaults.
  */
 public record JvmDescription(String version, String collector, List<String> options) {
-    private static final Pattern HARNESS_OPTION = Pattern.compile(
-            "|--add-opens=java\\.base/jdk\\.internal\\.misc=ALL-UNNAMED|--enable-native-access=ALL-UNNAMED"
-                    + "|-XX:\\+UseSerialGC|-Xm[sx]512m|-XX:CompileCommand=(quiet|.*_jmhTest::.*)|-Dfizeau\\..*"
-                    + "|-XX:(Tier4InvocationThreshold=500|Tier4MinInvocationThreshold=300|Tier3InvokeNotifyFreqLog=8)"
-                    + "|-XX:(SharedArchiveFile|ArchiveClassesAtExit)=.*|-Xlog:cds=off");
+    /** The key of a JVM's arguments that the harness did not add. A manifest omits it if there are none. */
+    public static final String OPTIONS_KEY = "nonDefaultArguments";
 
     /** Reads the {@code jvm} or {@code server} entry of a manifest or a variant. */
     public static JvmDescription of(final Map<String, String> jvm) {
@@ -30,8 +26,8 @@ public record JvmDescription(String version, String collector, List<String> opti
                     case "Serial", "Parallel" -> collector + " GC";
                     default -> collector;
                 },
-                Arrays.stream(valueOrEmpty(jvm, "arguments").split(" ", -1))
-                        .filter(option -> !HARNESS_OPTION.matcher(option).matches())
+                Arrays.stream(valueOrEmpty(jvm, OPTIONS_KEY).split(" ", -1))
+                        .filter(option -> !option.isEmpty())
                         .toList());
     }
 

@@ -4,6 +4,7 @@ import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The content of {@code manifest.json}, schema {@value #SCHEMA}. Only the schema is mandatory; an absent field is an
@@ -70,6 +71,14 @@ public record Manifest(
     /** Returns the entry of a transport spec, if the manifest lists it. */
     public Optional<ManifestTransport> transport(final String spec) {
         return transports.stream().filter(t -> t.spec().equals(spec)).findFirst();
+    }
+
+    /** Returns the server options that the run's transports declare. */
+    public DeclaredServerOptions serverOptions() {
+        return new DeclaredServerOptions(transports.stream()
+                .filter(transport -> !transport.serverOptions().isEmpty())
+                .collect(Collectors.toMap(
+                        ManifestTransport::name, ManifestTransport::serverOptions, (first, other) -> first)));
     }
 
     /** Returns whether the run compared the benchmarks of a user's jars, none of which belongs to a suite. */

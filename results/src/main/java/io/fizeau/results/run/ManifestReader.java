@@ -138,7 +138,9 @@ final class ManifestReader {
                 text(node, "reason"),
                 new TckOutcome(verdict.isEmpty() ? "NOT_RUN" : verdict, text(node.path("tck"), "detail")),
                 flag(node, "plugin", false),
-                text(node, "baseSpec"));
+                text(node, "baseSpec"),
+                texts(node.path("serverOptions")),
+                text(node, "titleOption"));
     }
 
     /** Skips suites that cannot be parsed. Their rows are treated as having no suite. */

@@ -15,6 +15,8 @@ import java.util.List;
  * @param tck the TCK result.
  * @param plugin whether the transport or one of its layers comes from a plug-in of the user.
  * @param baseSpec the spec without layers and built-in security; empty if the spec has neither.
+ * @param serverOptions the names of the transport's options that describe the server or the request.
+ * @param titleOption the option whose value stands for the transport in a title; empty if there is none.
  */
 public record ManifestTransport(
         String spec,
@@ -25,4 +27,6 @@ public record ManifestTransport(
         String reason,
         TckOutcome tck,
         boolean plugin,
-        String baseSpec) {}
+        String baseSpec,
+        List<String> serverOptions,
+        String titleOption) {}

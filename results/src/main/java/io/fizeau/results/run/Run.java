@@ -62,10 +62,13 @@ public record Run(
         return manifest.complete() && problems.isEmpty();
     }
 
-    /** Returns the {@linkplain TransportParameter#nameAmong name} of a spec among those of this run. Returns any other text unchanged. */
+    /** Returns the {@linkplain DeclaredServerOptions#nameAmong name} of a spec among those of this run. Returns any other text unchanged. */
     public String transportName(final String spec) {
-        return TransportParameter.nameAmong(
-                spec,
-                manifest().transports().stream().map(ManifestTransport::spec).toList());
+        return manifest.serverOptions()
+                .nameAmong(
+                        spec,
+                        manifest().transports().stream()
+                                .map(ManifestTransport::spec)
+                                .toList());
     }
 }

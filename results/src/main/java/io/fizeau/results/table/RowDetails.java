@@ -20,7 +20,6 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
@@ -86,7 +85,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     private String shortName(final Row row) {
         final StringJoiner name = new StringJoiner(" ")
                 .add(
-                        TransportParameter.serverOptions(row.key().transport()).isEmpty()
+                        run.manifest().serverOptions().of(row.key().transport()).isEmpty()
                                         || row.key().variant().isEmpty()
                                 ? run.transportName(row.key().transport())
                                 : row.key().variant());

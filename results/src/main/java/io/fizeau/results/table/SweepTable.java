@@ -13,7 +13,6 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
-import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
@@ -183,7 +182,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 key,
                 key.variant().isEmpty()
                         ? run.transportName(key.transport())
-                        : key.variant() + ": " + TransportParameter.client(key.transport()),
+                        : key.variant() + ": " + run.manifest().serverOptions().client(key.transport()),
                 Document.joinNonEmpty(
                         ", ",
                         key.workloadLabel(),

@@ -2,13 +2,13 @@ package io.fizeau.results.table;
 
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.Variant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,6 @@ final class VariantSummary {
     private static final String UNREPORTED = "?";
 
     private static final List<Function<Variant, String>> PROPERTIES = List.of(
-            variant -> Variant.readable(TransportParameter.client(variant.transport())),
             VariantSummary::build,
             variant -> variant.plugins().isEmpty() ? "no plug-in" : "plug-in " + String.join(" ", variant.plugins()),
             variant -> describeReported(variant, "JDK", JAVA_VERSION),
@@ -49,8 +48,12 @@ final class VariantSummary {
             return List.of("identical code and settings: this is an A/A test, so every difference is a false positive");
         }
         final List<Variant> variants = manifest.comparison().variants();
-        final List<Function<Variant, String>> differingProperties = Stream.<Function<Variant, String>>concat(
-                        PROPERTIES.stream(), Stream.of(variant -> ownServerOptions(variant, variants)))
+        final DeclaredServerOptions serverOptions = manifest.serverOptions();
+        final List<Function<Variant, String>> properties = new ArrayList<>();
+        properties.add(variant -> Variant.readable(serverOptions.client(variant.transport())));
+        properties.addAll(PROPERTIES);
+        properties.add(variant -> ownServerOptions(variant, variants, serverOptions));
+        final List<Function<Variant, String>> differingProperties = properties.stream()
                 .filter(property -> variants.stream()
                                 .map(property)
                                 .filter(value -> !value.equals(UNREPORTED))
@@ -80,19 +83,20 @@ final class VariantSummary {
                 "server",
                 areVariants
                         ? List.of()
-                        : TransportParameter.servers(manifest.transports().stream()
-                                .map(ManifestTransport::spec)
-                                .toList()));
+                        : manifest.serverOptions()
+                                .servers(manifest.transports().stream()
+                                        .map(ManifestTransport::spec)
+                                        .toList()));
     }
 
-    private static String ownServerOptions(final Variant variant, final List<Variant> variants) {
-        final Map<String, String> options = TransportParameter.serverOptions(variant.transport());
+    private static String ownServerOptions(
+            final Variant variant, final List<Variant> variants, final DeclaredServerOptions serverOptions) {
+        final Map<String, String> options = serverOptions.of(variant.transport());
         options.entrySet()
                 .removeIf(option -> variants.stream()
-                        .allMatch(other -> TransportParameter.serverOptions(other.transport())
-                                .entrySet()
-                                .contains(option)));
-        return TransportParameter.describe(options);
+                        .allMatch(other ->
+                                serverOptions.of(other.transport()).entrySet().contains(option)));
+        return DeclaredServerOptions.describe(options);
     }
 
     /** Names an earlier variant that is identical, so that the comparison of the two is an A/A test. */

@@ -52,12 +52,12 @@ class JvmReportingTest {
 
     @Test
     void shouldPrintJvmOptionsOtherThanTheDefaults() {
-        String zgc = run("zgc", "21.0.2", "Z", "-Xms512m -Xmx512m -XX:+UseZGC");
+        String zgc = run("zgc", "21.0.2", "Z", "-XX:+UseZGC");
 
         assertThat(output(new ShowCommand(), zgc)).contains("JDK 21.0.2, ZGC, -XX:+UseZGC, loopback");
     }
 
-    private String run(String name, String version, String collector, String arguments) {
+    private String run(String name, String version, String collector, String options) {
         RunFolderBuilder run = new RunFolderBuilder(temp.resolve(name))
                 .transport("tcp-nio", "spinning")
                 .closed(0, "tcp-nio", 8000);
@@ -66,7 +66,8 @@ class JvmReportingTest {
                 .putObject("jvm")
                 .put("javaVersion", version)
                 .put("collector", collector)
-                .put("arguments", arguments);
+                .put("arguments", "-Xms512m -Xmx512m " + options)
+                .put("nonDefaultArguments", options);
         return run.write().toString();
     }
 

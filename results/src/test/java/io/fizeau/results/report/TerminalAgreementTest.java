@@ -168,6 +168,19 @@ class TerminalAgreementTest {
                 .isEqualTo(palette.colour("old"));
     }
 
+    @Test
+    void shouldNameARowInTheTitleByTheOptionThatTheManifestDeclares() {
+        String spec = "mine?target=db1";
+        RunFolderBuilder builder =
+                new RunFolderBuilder(folder).transport(spec, "spinning").closed(0, spec, 1000);
+        ObjectNode transport = (ObjectNode) builder.manifest().at("/transports/0");
+        transport.putArray("serverOptions").add("target");
+        assertThat(html(builder.write())).containsPattern("<h1>[^<]*mine").doesNotContainPattern("<h1>[^<]*db1");
+
+        transport.put("titleOption", "target");
+        assertThat(html(builder.write())).containsPattern("<h1>[^<]*db1").doesNotContainPattern("<h1>[^<]*mine");
+    }
+
     private ComparisonSide side(String name, int minute) {
         RunFolderBuilder builder = new RunFolderBuilder(folder.resolve(name)).transport("tcp-nio", "spinning");
         builder.manifest().put("startedAt", "2026-01-02T03:0" + minute + ":00Z");

@@ -9,37 +9,47 @@ public final class HttpClientOptions {
     public static final String NAME = "http";
 
     /** An {@link HttpUrl} without credentials. */
-    public static final Option<String> URL = Option.text("url", "", "the URL; that of a managed server has {port}");
+    public static final Option<String> URL = Option.text("url", "", "the URL; that of a managed server has {port}")
+            .describingServer();
 
     /** The request method. */
-    public static final Option<String> METHOD =
-            Option.text("method", "", "the request method; default: GET, or POST with a body");
+    public static final Option<String> METHOD = Option.text(
+                    "method", "", "the request method; default: GET, or POST with a body")
+            .describingServer();
 
     /**
      * The keys of the headers in {@link io.fizeau.core.settings.RequestOptions#SECRETS_FILE}, separated by spaces. A key is a header's name, with
      * {@code :2} for its second value in the experiment, and so on.
      */
-    public static final Option<String> HEADERS =
-            Option.text("headers", "", "set by --header: the names of the request headers");
+    public static final Option<String> HEADERS = Option.text(
+                    "headers", "", "set by --header: the names of the request headers")
+            .describingServer();
 
     /** The path of the request's content. */
-    public static final Option<String> BODY = Option.text("body", "", "a file with the request body");
+    public static final Option<String> BODY =
+            Option.text("body", "", "a file with the request body").describingServer();
 
     /** Status codes or classes, separated by commas. */
-    public static final Option<String> EXPECT_STATUS =
-            Option.text("expectStatus", "2xx", "the statuses of a successful response, such as 200,3xx");
+    public static final Option<String> EXPECT_STATUS = Option.text(
+                    "expectStatus", "2xx", "the statuses of a successful response, such as 200,3xx")
+            .describingServer();
 
     /** A text whose UTF-8 bytes each response must contain. */
     public static final Option<String> EXPECT_BODY = Option.text(
-            "expectBody", "", "a substring that each response body must contain, after gzip or deflate is decoded");
+                    "expectBody",
+                    "",
+                    "a substring that each response body must contain, after gzip or deflate is decoded")
+            .describingServer();
 
     /** The path of the trust anchors. */
-    public static final Option<String> CA_FILE =
-            Option.text("caFile", "", "a PEM file with the certificates to trust instead of the JDK's");
+    public static final Option<String> CA_FILE = Option.text(
+                    "caFile", "", "a PEM file with the certificates to trust instead of the JDK's")
+            .describingServer();
 
     /** The protocol version. */
-    public static final Option<Boolean> HTTP2 =
-            Option.flag("http2", false, "use HTTP/2: by ALPN with https, and with prior knowledge otherwise");
+    public static final Option<Boolean> HTTP2 = Option.flag(
+                    "http2", false, "use HTTP/2: by ALPN with https, and with prior knowledge otherwise")
+            .describingServer();
 
     private HttpClientOptions() {}
 

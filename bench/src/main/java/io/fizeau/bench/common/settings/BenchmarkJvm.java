@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 
 /**
  * The default JVM options of a fork. The fork's servers inherit its options; see {@link JvmCommand}.
- * {@code JvmDescription} in the results module also lists the defaults, to distinguish them from the user's options.
  */
 public final class BenchmarkJvm {
     /** Opens the JDK-internal package that Agrona uses. */
@@ -125,6 +124,13 @@ public final class BenchmarkJvm {
     /** Returns whether an argument is one of {@link #cdsFlags}, and therefore does not affect measurements. */
     public static boolean isCdsFlag(final String argument) {
         return argument.startsWith(CDS_ARCHIVE_PREFIX) || argument.equals(CDS_LOG_OFF);
+    }
+
+    /** Returns whether an argument is a default of the harness, or one of its system properties. */
+    public static boolean isDefault(final String argument) {
+        return flags().contains(argument)
+                || COMPILE_CLIENT_EARLY.contains(argument)
+                || argument.startsWith("-Dfizeau.");
     }
 
     /** Returns the default flags in command line order. */

@@ -27,6 +27,7 @@ import io.fizeau.bench.coordinator.doctor.Diagnostics;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
+import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.jar.JarPlan;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
@@ -53,7 +54,7 @@ import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.run.TransportParameter;
+import io.fizeau.results.run.DeclaredServerOptions;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -214,8 +215,11 @@ record PlanPrinter(RunContext context) implements RunListener {
         final PlannedVariant first = variants.get(0).definition();
         final String baseline =
                 plan.rows().baseline().isEmpty() ? first.name() : plan.rows().baseline();
+        final DeclaredServerOptions serverOptions =
+                ServerSpecs.declaredBy(plan.rows().transports().stream().map(ConfiguredTransport::transport));
         if (!first.isNamed()) {
-            TransportParameter.servers(plan.rows().transports().stream()
+            serverOptions
+                    .servers(plan.rows().transports().stream()
                             .map(transport -> transport.spec().text())
                             .toList())
                     .forEach(server -> println("Server of " + server));
@@ -223,7 +227,7 @@ record PlanPrinter(RunContext context) implements RunListener {
                 println((plan.rows().transports().stream().anyMatch(ConfiguredTransport::isClientOnly)
                                 ? "Client: "
                                 : "Client and server: ")
-                        + describe(variants.get(0)));
+                        + describe(variants.get(0), serverOptions));
             }
             if (!baseline.isEmpty()) {
                 println("Baseline: " + baseline);
@@ -233,7 +237,7 @@ record PlanPrinter(RunContext context) implements RunListener {
         for (final PreparedVariant variant : variants) {
             final String name = variant.definition().name();
             println("Variant " + name + (!plan.isSweep() && name.equals(baseline) ? " (baseline): " : ": ")
-                    + describe(variant));
+                    + describe(variant, serverOptions));
         }
         final Map<List<Object>, String> namesByContent = new HashMap<>();
         for (final PreparedVariant prepared : variants) {
@@ -248,12 +252,12 @@ record PlanPrinter(RunContext context) implements RunListener {
         }
     }
 
-    private static String describe(final PreparedVariant prepared) {
+    private static String describe(final PreparedVariant prepared, final DeclaredServerOptions serverOptions) {
         final PlannedVariant variant = prepared.definition();
         return Document.joinNonEmpty(
                 ", ",
-                TransportParameter.client(variant.transport()),
-                TransportParameter.describe(TransportParameter.serverOptions(variant.transport())),
+                serverOptions.client(variant.transport()),
+                DeclaredServerOptions.describe(serverOptions.of(variant.transport())),
                 prepared.build(),
                 variant.plugins().isEmpty() ? "" : "plug-in " + String.join(" and ", variant.plugins()),
                 variant.java(),

@@ -13,7 +13,11 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.URL;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
 import io.fizeau.bench.suite.TransportSuites;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.transport.Transport;
+import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.TransportParameter;
 import io.fizeau.transports.http.HttpClientOptions;
 import java.util.ArrayList;
@@ -90,6 +94,26 @@ public final class ServerSpecs {
                         experiment.declaredVariants().stream().map(PlannedVariant::transport))
                 .filter(spec -> spec.startsWith(HttpClientOptions.NAME + '?'))
                 .map(spec -> TransportSpec.parse(spec).transport().options())
+                .toList();
+    }
+
+    /** Returns the server options that transports declare. */
+    public static DeclaredServerOptions declaredBy(final Stream<Transport> transports) {
+        return new DeclaredServerOptions(transports.collect(
+                Collectors.toMap(Transport::name, ServerSpecs::optionNames, (first, other) -> first)));
+    }
+
+    /** Returns the spec of a transport without its server options. */
+    public static String client(final ConfiguredTransport transport) {
+        return declaredBy(Stream.of(transport.transport()))
+                .client(transport.spec().text());
+    }
+
+    /** Returns the names of a transport's server options, in the order of their declaration. */
+    public static List<String> optionNames(final Transport transport) {
+        return transport.options().stream()
+                .filter(Option::describesServer)
+                .map(Option::name)
                 .toList();
     }
 

@@ -39,7 +39,7 @@ public final class Planner {
      * @throws ExperimentException or {@link TransportException} if it cannot be measured, or a key would have no effect.
      */
     public static Plan plan(final Experiment experiment, final RowCatalog catalog, final HostCapabilities host) {
-        final RoundPolicy policy = RoundPolicy.of(experiment, host);
+        final RoundPolicy policy = RoundPolicy.of(experiment, catalog, host);
         final RowPlan rows = catalog.plan(experiment, policy, host);
         return new Plan(
                 withDecisions(PerLinkResolver.resolveAll(experiment, host), policy, rows),

@@ -12,7 +12,6 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.Preset;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.Percentile;
-import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.suite.Metrics;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +26,7 @@ import java.util.Optional;
  */
 public record RoundPolicy(int rounds, Optional<Duration> timeLimit, boolean isSliced) {
     /** Decides between fixed rounds and sequential stopping, and rejects the keys of the other. */
-    static RoundPolicy of(final Experiment experiment, final HostCapabilities host) {
+    static RoundPolicy of(final Experiment experiment, final RowCatalog catalog, final HostCapabilities host) {
         if (experiment.kind() == ExperimentKind.SWEEP) {
             return new RoundPolicy(1, Optional.empty(), false);
         }
@@ -41,7 +40,7 @@ public record RoundPolicy(int rounds, Optional<Duration> timeLimit, boolean isSl
         final boolean isOpenEnded = !hasRounds
                 && (experiment.has(PRECISION) || !experiment.declaredVariants().isEmpty() || preset.isSequential());
         final boolean isSliced = !experiment.get(NO_SLICES)
-                && !needsUnslicedTail(experiment)
+                && !needsUnslicedTail(experiment, catalog)
                 && host.canStopProcesses().getAsBoolean();
         if (isOpenEnded && !experiment.isReplicated()) {
             final Duration timeLimit = experiment.has(TIME_LIMIT) ? experiment.get(TIME_LIMIT) : preset.timeLimit();
@@ -54,15 +53,10 @@ public record RoundPolicy(int rounds, Optional<Duration> timeLimit, boolean isSl
     }
 
     /** Returns whether a selected percentile would get no verdict in time slices. */
-    private static boolean needsUnslicedTail(final Experiment experiment) {
+    private static boolean needsUnslicedTail(final Experiment experiment, final RowCatalog catalog) {
         final List<PlannedVariant> variants = experiment.variants();
         final boolean isOneTransport = variants.get(0).isNamed()
-                && variants.stream()
-                                .map(PlannedVariant::transport)
-                                .map(TransportParameter::client)
-                                .distinct()
-                                .count()
-                        == 1;
+                && variants.stream().map(catalog::client).distinct().count() == 1;
         return experiment.get(METRIC).stream()
                 .mapToDouble(Metrics::percentOf)
                 .anyMatch(percent -> isOneTransport

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.core.error.TransportException;
 
 /** The benchmarks from which an experiment selects: Fizeau's suites, or those of a jar. */
@@ -13,4 +14,9 @@ public interface RowCatalog {
      * @throws ExperimentException or {@link TransportException} if a name is unknown, or an option would have no effect.
      */
     RowPlan plan(Experiment experiment, RoundPolicy policy, HostCapabilities host);
+
+    /** Returns the spec that a variant sets, without its server options; empty if it sets none. */
+    default String client(final PlannedVariant variant) {
+        return variant.transport();
+    }
 }

@@ -7,6 +7,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
+import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.suite.Suite;
@@ -26,7 +27,9 @@ import io.fizeau.core.transport.GroupSupport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.impair.Impairment;
@@ -436,7 +439,14 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                 benchmark.benchmark(),
                 params,
                 label.toString(),
-                benchmark.settings().rounds());
+                benchmark.settings().rounds(),
+                serverOptions(registry, params.getOrDefault(Params.TRANSPORT, "")));
+    }
+
+    /** Returns the server options that the transport of a spec declares; none if it is unknown. */
+    static DeclaredServerOptions serverOptions(final Transports registry, final String spec) {
+        return ServerSpecs.declaredBy(Stream.ofNullable(
+                registry.transports().get(TransportParameter.parse(spec).name())));
     }
 
     /**

@@ -3,10 +3,12 @@ package io.fizeau.bench.coordinator.plan;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.transports.link.LinkKind;
 import java.util.Collections;
 import java.util.HashMap;
@@ -67,8 +69,10 @@ public record SuitePlan(
     public SuitePlan paired(final PlannedRow row, final Map<String, String> changedParams, final int rounds) {
         final Map<String, String> params = new LinkedHashMap<>(row.params());
         params.putAll(changedParams);
+        final DeclaredServerOptions serverOptions =
+                ServerSpecs.declaredBy(Stream.of(transport(row).transport()));
         final List<PlannedRow> pair = Stream.of(row.params(), params)
-                .map(values -> TransportRows.of(row.benchmark(), values, row.scenarioLabel(), rounds))
+                .map(values -> TransportRows.of(row.benchmark(), values, row.scenarioLabel(), rounds, serverOptions))
                 .toList();
         final Map<PlannedRow, Slicing> slicings = new HashMap<>();
         Optional.ofNullable(slices.slicedRows().get(row))

@@ -87,6 +87,12 @@ public final class SuitePlanner implements RowCatalog {
         this.workload = workload;
     }
 
+    @Override
+    public String client(final PlannedVariant variant) {
+        return RowFactory.serverOptions(registries.apply(variant), variant.transport())
+                .client(variant.transport());
+    }
+
     /** Returns a plan with at least one row for every selected suite, transport and variant. */
     @Override
     public SuitePlan plan(final Experiment experiment, final RoundPolicy policy, final HostCapabilities host) {

@@ -5,8 +5,8 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
+import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.LinkParameter;
-import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,13 +26,17 @@ public final class TransportRows {
      * @param params the JMH parameters in the benchmark's order, plus {@code impair} and {@code variant} if they apply.
      */
     public static PlannedRow of(
-            final String benchmark, final Map<String, String> params, final String scenarioLabel, final int rounds) {
+            final String benchmark,
+            final Map<String, String> params,
+            final String scenarioLabel,
+            final int rounds,
+            final DeclaredServerOptions serverOptions) {
         final String transport = params.getOrDefault(Params.TRANSPORT, NO_TRANSPORT);
         final String variant = params.getOrDefault(Params.VARIANT, "");
         return new PlannedRow(
                 benchmark,
                 params,
-                TransportParameter.client(transport) + (variant.isEmpty() ? "" : " [" + variant + ']'),
+                serverOptions.client(transport) + (variant.isEmpty() ? "" : " [" + variant + ']'),
                 scenarioLabel,
                 rounds);
     }

@@ -6,10 +6,12 @@ import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.run.JvmDescription;
 import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -160,12 +162,13 @@ public final class ForkJvm {
     static Map<String, String> describe(final BenchmarkParams params) {
         final Map<String, String> metadata = new LinkedHashMap<>();
         metadata.put("executable", params.getJvm());
-        metadata.put("arguments", String.join(" ", JmhJson.normalize(params).getJvmArgs()));
+        final Collection<String> arguments = JmhJson.normalize(params).getJvmArgs();
+        addArguments(metadata, arguments);
         metadata.put("javaVersion", params.getJdkVersion());
         metadata.put("vmName", params.getVmName());
         metadata.put("vmVersion", params.getVmVersion());
         final List<String> command = new ArrayList<>(List.of(params.getJvm()));
-        command.addAll(JmhJson.normalize(params).getJvmArgs());
+        command.addAll(arguments);
         command.addAll(List.of("-XX:+PrintFlagsFinal", "-version"));
         try {
             addFlags(metadata, SystemCommand.run(command, "").output().lines().toList());
@@ -173,6 +176,17 @@ public final class ForkJvm {
             metadata.put("flags", HostFiles.UNAVAILABLE + e.getMessage());
         }
         return Collections.unmodifiableMap(metadata);
+    }
+
+    /** Adds all arguments, and separately those that are not defaults of the harness. */
+    static void addArguments(final Map<String, String> metadata, final Collection<String> arguments) {
+        metadata.put("arguments", String.join(" ", arguments));
+        final List<String> options = arguments.stream()
+                .filter(argument -> !BenchmarkJvm.isDefault(argument))
+                .toList();
+        if (!options.isEmpty()) {
+            metadata.put(JvmDescription.OPTIONS_KEY, String.join(" ", options));
+        }
     }
 
     /** Adds the garbage collector, the heap settings and all non-default flags. */

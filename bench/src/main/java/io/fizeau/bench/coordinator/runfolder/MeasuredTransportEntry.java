@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param tck the TCK result.
  * @param plugin whether the transport or one of its layers comes from a plug-in of the user, not from a bundled one.
  * @param baseSpec the spec without layers and built-in security; null if the transport has neither.
+ * @param serverOptions the names of the transport's options that describe the server or the request.
+ * @param titleOption the option whose value stands for the transport in a title; null if there is none.
  */
 public record MeasuredTransportEntry(
         String spec,
@@ -29,4 +31,7 @@ public record MeasuredTransportEntry(
 
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean plugin,
 
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String baseSpec) {}
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String baseSpec,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> serverOptions,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String titleOption) {}

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.bench.protocol.AtomicFile;
@@ -10,7 +11,6 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.simple.SimpleTransportAdapter;
-import io.fizeau.results.run.TransportParameter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
 
     private Path file(final String spec) {
         final MessageDigest digest = BuildInfo.sha256();
-        digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + TransportParameter.client(spec))
+        digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + ServerSpecs.client(transports.resolve(spec)))
                 .getBytes(StandardCharsets.UTF_8));
         // Includes only the plug-ins that provide the transport or its layers.
         for (final Object component : components(transports, spec)) {

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.ProgressListener;
@@ -11,7 +12,6 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.tck.TckReport;
 import io.fizeau.core.tck.TckRunner;
 import io.fizeau.core.tck.TckTestResult;
-import io.fizeau.results.run.TransportParameter;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -44,7 +44,7 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
         if (shutdown.isRequested()) {
             return TckEntry.notRun("interrupted");
         }
-        final String title = "conformance tests of " + TransportParameter.client(spec);
+        final String title = "conformance tests of " + ServerSpecs.client(ConfiguredCluster.transportOf(transport));
         progress.onStep(title + ", once per build");
         final TckEntry result;
         final int[] finishedTests = new int[1];

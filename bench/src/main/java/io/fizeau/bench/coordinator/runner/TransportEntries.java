@@ -1,10 +1,12 @@
 package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.transports.http.HttpClientOptions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +39,10 @@ final class TransportEntries {
                         || transport.spec().layers().stream().anyMatch(layer -> pluginNames.contains(layer.name())));
         registry.baselineOf(transport)
                 .ifPresent(baseline -> fields.put("baseSpec", baseline.spec().text()));
+        fields.put("serverOptions", ServerSpecs.optionNames(transport.transport()));
+        if (transport.hasFixedRequest()) {
+            fields.put("titleOption", HttpClientOptions.URL.name());
+        }
         return JSON.convertValue(fields, MeasuredTransportEntry.class);
     }
 }

@@ -276,9 +276,10 @@ public final class SweepRunner {
         PlannedRow rowAt(final double ratePerSecond) {
             final Map<String, String> params = new LinkedHashMap<>(baseRow.params());
             params.put(RATE, NumberFormats.plain(ratePerSecond));
-            return TransportRows.of(
+            return new PlannedRow(
                     baseRow.benchmark(),
                     params,
+                    baseRow.name(),
                     WorkloadLabel.of(params) + " at " + NumberFormats.plain(ratePerSecond) + "/s"
                             + (params.containsKey("impair") ? ' ' + params.get("impair") : "")
                             + (params.containsKey(Params.CONGESTION) ? ' ' + params.get(Params.CONGESTION) : "")

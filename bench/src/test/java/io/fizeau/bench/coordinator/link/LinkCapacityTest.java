@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.DeclaredServerOptions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -30,12 +31,23 @@ class LinkCapacityTest {
         assertThatCode(() -> EmulatedRunLink.LinkCapacity.check("tun", 50_000, row("25k", "256")))
                 .doesNotThrowAnyException();
         assertThatCode(() -> EmulatedRunLink.LinkCapacity.check(
-                        "tun", 1, TransportRows.of("io.fizeau.bench.suite.Some.method", Map.of(), "method", 1)))
+                        "tun",
+                        1,
+                        TransportRows.of(
+                                "io.fizeau.bench.suite.Some.method",
+                                Map.of(),
+                                "method",
+                                1,
+                                DeclaredServerOptions.NONE)))
                 .doesNotThrowAnyException();
     }
 
     private static PlannedRow row(final String rate, final String bytes) {
         return TransportRows.of(
-                "io.fizeau.bench.suite.Some.method", Map.of("rate", rate, "messageBytes", bytes), "method", 1);
+                "io.fizeau.bench.suite.Some.method",
+                Map.of("rate", rate, "messageBytes", bytes),
+                "method",
+                1,
+                DeclaredServerOptions.NONE);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,6 @@ class LinkRequirementsTest {
     }
 
     private static PlannedRow row(final Map<String, String> params) {
-        return TransportRows.of("io.fizeau.bench.suite.Some.method", params, "method", 1);
+        return TransportRows.of("io.fizeau.bench.suite.Some.method", params, "method", 1, DeclaredServerOptions.NONE);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.results.run.DeclaredServerOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -86,7 +87,11 @@ class RoundOrderTest {
         List<PlannedRow> rows = variants.stream()
                 .flatMap(variant -> IntStream.range(0, scenarios)
                         .mapToObj(i -> TransportRows.of(
-                                "a.B.c", Map.of("transport", "t" + i, "variant", variant.name()), "c", rowRounds)))
+                                "a.B.c",
+                                Map.of("transport", "t" + i, "variant", variant.name()),
+                                "c",
+                                rowRounds,
+                                DeclaredServerOptions.NONE)))
                 .toList();
         return new Schedule(
                 TransportRows.scenarios(rows, variants), rounds, seed, Duration.ZERO, Set.of(), Set.of(), Map.of());

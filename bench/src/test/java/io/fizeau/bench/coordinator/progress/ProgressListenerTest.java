@@ -8,6 +8,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.suite.Metrics;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -78,7 +79,8 @@ class ProgressListenerTest {
     }
 
     private static PlannedRow fork(String transport) {
-        return TransportRows.of("a.B.closed", Map.of("transport", transport), "closed 32 B", 3);
+        return TransportRows.of(
+                "a.B.closed", Map.of("transport", transport), "closed 32 B", 3, DeclaredServerOptions.NONE);
     }
 
     private String text() {

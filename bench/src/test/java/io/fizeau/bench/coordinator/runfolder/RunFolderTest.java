@@ -95,7 +95,17 @@ class RunFolderTest {
                 "none",
                 new RoundsEntry(6, 6, 7),
                 List.of(new MeasuredTransportEntry(
-                        "t", "t", List.of("reliable"), "spinning", true, "", TckEntry.notRun("test"), false, null)),
+                        "t",
+                        "t",
+                        List.of("reliable"),
+                        "spinning",
+                        true,
+                        "",
+                        TckEntry.notRun("test"),
+                        false,
+                        null,
+                        List.of(),
+                        null)),
                 List.of(new SkippedEntry("u", "why")),
                 List.of(),
                 List.of(new ManifestForkEntry(

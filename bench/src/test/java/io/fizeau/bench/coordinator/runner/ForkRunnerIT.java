@@ -10,6 +10,7 @@ import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.BenchmarkEntries;
+import io.fizeau.results.run.DeclaredServerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,8 @@ class ForkRunnerIT {
                 "io.fizeau.bench.suite.RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio", "messageBytes", "32"),
                 "closed",
-                1);
+                1,
+                DeclaredServerOptions.NONE);
         ForkLaunch build =
                 new ForkLaunch("", List.of("-Xlog:class+load"), JAR.toString(), "", BenchmarkEntries.installed());
         try (ForkRunner runner = new ForkRunner(any -> jmh, folder, UnimpairedRunLink.LOOPBACK, build)) {

@@ -1,0 +1,26 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.results.run.JvmDescription;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ForkJvmTest {
+    @Test
+    void shouldDeclareTheArgumentsThatTheHarnessDidNotAdd() {
+        List<String> arguments = new ArrayList<>(BenchmarkJvm.COMPILE_CLIENT_EARLY);
+        arguments.addAll(BenchmarkJvm.override(BenchmarkJvm.flags(), List.of("-XX:+UseZGC", "-Da=b")));
+        arguments.add("-Dfizeau.link=link");
+        Map<String, String> metadata = new HashMap<>();
+
+        ForkJvm.addArguments(metadata, arguments);
+
+        assertThat(JvmDescription.of(metadata).options()).containsExactly("-XX:+UseZGC", "-Da=b");
+        assertThat(metadata).containsEntry("arguments", String.join(" ", arguments));
+    }
+}
