@@ -28,8 +28,17 @@ import java.util.Optional;
 
 /** The rules that apply to both a rate and a latency. Stateless. */
 final class CommonRules {
-    /** The share from which a cause dominates. */
-    static final double DOMINANT = 0.6;
+    /** The fraction of a latency from which one of its parts dominates it. */
+    static final double DOMINANT_LATENCY_FRACTION = 0.6;
+
+    /** A thread that is busy for less than this fraction of its time counts as idle. */
+    static final double MAX_IDLE_BUSY_FRACTION = 0.6;
+
+    /** A link with less than this utilisation delays few packets in its queue. */
+    static final double MAX_UNQUEUED_LINK_UTILIZATION = 0.6;
+
+    /** The wake-ups per message from which threads block for most messages. */
+    static final double FREQUENT_WAKE_UPS_PER_MESSAGE = 0.6;
 
     /** The share of its time from which a thread has no capacity left. Host stalls can take the rest. */
     static final double SATURATED = 0.75;
@@ -51,7 +60,7 @@ final class CommonRules {
 
     static Optional<Diagnosis> generator(final Evidence row) {
         return Diagnosis.when(
-                row.get(SCHEDULE_LAG) >= DOMINANT * row.get(MEDIAN_LATENCY),
+                row.get(SCHEDULE_LAG) >= DOMINANT_LATENCY_FRACTION * row.get(MEDIAN_LATENCY),
                 Bottleneck.HARNESS,
                 "the load generator is " + row.text(SCHEDULE_LAG) + " late, of a p50 of " + row.text(MEDIAN_LATENCY));
     }

@@ -45,8 +45,20 @@ final class LatencyRules {
     /** The initial congestion window of ten segments (RFC 6928). */
     private static final double INITIAL_WINDOW_BYTES = 14_600;
 
+    /** The RTTs for which a message must wait for TCP's window, on average, to blame the window. */
+    private static final double MIN_WINDOW_WAIT_RTTS = 0.6;
+
+    /** The stalls per message from which most messages exceed the window that the receiver grants. */
+    private static final double MIN_WINDOW_STALLS_PER_MESSAGE = 0.6;
+
+    /** A wait of fewer RTTs is mostly the one RTT that every message needs. */
+    private static final double MIN_FLIGHTS = 1 / 0.6;
+
     /** Slow start reaches 1 MB in seven RTTs, and so does the response. */
     private static final double MAX_FLIGHTS = 14;
+
+    /** The fraction of a closed loop's time from which busy threads, and not waits, explain its latency. */
+    private static final double DOMINANT_BUSY_FRACTION = 0.6;
 
     /** Both sides pay for the transport. One is the limit if it has this many times the work of the other. */
     private static final double ASYMMETRY = 3;
@@ -79,7 +91,7 @@ final class LatencyRules {
         final double losslessNs = row.sum(RTT, TRANSMISSION_TIME) + workNs(row) + MAX_UNEXPLAINED_NS;
         if (!(row.drops() * delayedPerLoss >= share
                 && row.get(RETRANSMISSIONS) != 0
-                && losslessNs < CommonRules.DOMINANT * latencyNs)) {
+                && losslessNs < CommonRules.DOMINANT_LATENCY_FRACTION * latencyNs)) {
             return Optional.empty();
         }
         // Any long pause passes the test above, so something must also explain why recovery takes that long.
@@ -114,7 +126,7 @@ final class LatencyRules {
         final boolean isServer = row.get(SERVER_BUSY) > row.get(CLIENT_BUSY);
         final double busy = row.get(isServer ? SERVER_BUSY : CLIENT_BUSY);
         final boolean isMainPart = row.load() == Load.CLOSED_LOOP
-                ? busy >= CommonRules.DOMINANT
+                ? busy >= DOMINANT_BUSY_FRACTION
                 : busy >= CommonRules.SATURATED
                         || (dominates(row, busy * row.get(MESSAGE_INTERVAL))
                                 && row.get(MEDIAN_LATENCY) > MAX_UNEXPLAINED_NS / 2);
@@ -138,16 +150,16 @@ final class LatencyRules {
         final boolean restartsSlowStart =
                 row.get(MESSAGE_INTERVAL) > row.get(Counter.RTO) && row.load() == Load.SUSTAINED;
         final boolean isWindowSmall =
-                row.get(Counter.WINDOW_LIMITED) * row.get(MESSAGE_INTERVAL) >= CommonRules.DOMINANT * row.get(RTT)
-                        || row.get(Counter.WINDOW_STALLS) >= CommonRules.DOMINANT
+                row.get(Counter.WINDOW_LIMITED) * row.get(MESSAGE_INTERVAL) >= MIN_WINDOW_WAIT_RTTS * row.get(RTT)
+                        || row.get(Counter.WINDOW_STALLS) >= MIN_WINDOW_STALLS_PER_MESSAGE
                         || (row.get(Counter.WINDOW) > 0 && row.get(Counter.WINDOW) < row.get(WIRE_BYTES));
         return Diagnosis.when(
                 (restartsSlowStart || isWindowSmall)
                         && dominates(row, waitNs)
-                        && row.get(SERVER_BUSY) < CommonRules.DOMINANT
+                        && row.get(SERVER_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION
                         && row.drops() == 0
-                        && row.sum(LINK_UTILIZATION) < CommonRules.DOMINANT
-                        && flights >= 1 / CommonRules.DOMINANT
+                        && row.sum(LINK_UTILIZATION) < CommonRules.MAX_UNQUEUED_LINK_UTILIZATION
+                        && flights >= MIN_FLIGHTS
                         && flights <= maxFlights,
                 Bottleneck.WINDOW,
                 roundTripsText(row)
@@ -160,10 +172,10 @@ final class LatencyRules {
         final double intervalNs = row.get(MESSAGE_INTERVAL);
         return Diagnosis.when(
                 row.load() == Load.CLOSED_LOOP
-                        && row.get(WAKE_UPS) >= CommonRules.DOMINANT
+                        && row.get(WAKE_UPS) >= CommonRules.FREQUENT_WAKE_UPS_PER_MESSAGE
                         && intervalNs <= MAX_WAKE_UP_NS * row.get(WAKE_UPS)
                         && row.sum(RTT) == 0
-                        && row.get(USER_TIME) < CommonRules.DOMINANT * intervalNs
+                        && row.get(USER_TIME) < CommonRules.DOMINANT_LATENCY_FRACTION * intervalNs
                         && row.get(SERVER_BUSY) < CommonRules.SATURATED,
                 Bottleneck.WAKE_UPS,
                 "threads block and wake " + row.text(WAKE_UPS) + " times per round trip");
@@ -174,7 +186,7 @@ final class LatencyRules {
         return Diagnosis.when(
                 row.load() == Load.CLOSED_LOOP
                         && kernelShare >= CommonRules.MOSTLY_KERNEL
-                        && row.get(CLIENT_BUSY) + row.get(SERVER_BUSY) >= CommonRules.DOMINANT,
+                        && row.get(CLIENT_BUSY) + row.get(SERVER_BUSY) >= DOMINANT_BUSY_FRACTION,
                 Bottleneck.SYSTEM_CALLS,
                 Math.round(100 * kernelShare) + "% of the CPU time is in the kernel");
     }
@@ -192,7 +204,7 @@ final class LatencyRules {
     }
 
     private static boolean dominates(final Evidence row, final double timeNs) {
-        return timeNs >= CommonRules.DOMINANT * row.get(MEDIAN_LATENCY);
+        return timeNs >= CommonRules.DOMINANT_LATENCY_FRACTION * row.get(MEDIAN_LATENCY);
     }
 
     /** Returns the busy time of both sides per message. */

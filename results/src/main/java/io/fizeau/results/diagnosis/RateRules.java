@@ -51,6 +51,9 @@ final class RateRules {
     /** A window stays closed during a retransmission, so under loss it can be the limit at this low a mean. */
     private static final double STALLED_WINDOW = 0.25;
 
+    /** A sender that waits for TCP's window for this fraction of the time is held back by its receiver. */
+    private static final double BACK_PRESSURED_TIME_FRACTION = 0.6;
+
     /** The RTTs beyond which a message has queued behind others, and not only waited for one retransmission. */
     private static final double QUEUED_RTTS = 3;
 
@@ -92,7 +95,7 @@ final class RateRules {
     /** A slow reader closes the receive window too, and one that blocks uses no CPU. But its socket is full. */
     private static Optional<Diagnosis> unreadSocket(final Evidence row) {
         return Diagnosis.when(
-                row.get(WINDOW_LIMITED) >= CommonRules.DOMINANT
+                row.get(WINDOW_LIMITED) >= BACK_PRESSURED_TIME_FRACTION
                         && row.sum(SERVER_BUSY) < CommonRules.SATURATED
                         && row.get(UNREAD_BYTES) >= Math.max(MIN_UNREAD_BYTES, 2 * row.sum(BYTES_PER_RTT)),
                 Bottleneck.RECEIVER,
@@ -100,7 +103,7 @@ final class RateRules {
     }
 
     private static Optional<Diagnosis> window(final Evidence row) {
-        if (!(row.get(RTT) > 0 && row.get(SERVER_BUSY) < CommonRules.DOMINANT)) {
+        if (!(row.get(RTT) > 0 && row.get(SERVER_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION)) {
             return Optional.empty();
         }
         final boolean hasLosses = row.drops() * row.messagesPerRtt() >= RARE_LOSSES;
@@ -139,8 +142,8 @@ final class RateRules {
                 explainsRate
                         && !mayBeWindow(row)
                         && row.get(Counter.RETRANSMISSIONS) != 0
-                        && row.get(CLIENT_BUSY) < CommonRules.DOMINANT
-                        && row.get(SERVER_BUSY) < CommonRules.DOMINANT,
+                        && row.get(CLIENT_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION
+                        && row.get(SERVER_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION,
                 Bottleneck.LOSS,
                 CommonRules.lossText(row));
     }
@@ -160,7 +163,7 @@ final class RateRules {
     private static Optional<Diagnosis> server(final Evidence row) {
         final boolean holdsBack = queuesBeyondClient(row)
                 || row.get(CLIENT_BUSY) < CommonRules.SATURATED
-                || row.get(WINDOW_LIMITED) >= CommonRules.DOMINANT
+                || row.get(WINDOW_LIMITED) >= BACK_PRESSURED_TIME_FRACTION
                 || row.get(SOCKET_DROPS) >= HEAVY_LOSS * row.get(PACKETS);
         return CommonRules.side(row, true, row.get(SERVER_BUSY) >= CommonRules.SATURATED && holdsBack);
     }
@@ -171,11 +174,11 @@ final class RateRules {
                 false,
                 row.get(CLIENT_BUSY) >= CommonRules.SATURATED
                         && !queuesBeyondClient(row)
-                        && row.sum(WINDOW_LIMITED) < CommonRules.DOMINANT);
+                        && row.sum(WINDOW_LIMITED) < BACK_PRESSURED_TIME_FRACTION);
     }
 
     /** Returns whether the backlog of an open loop consists of messages that the client has sent. */
     private static boolean queuesBeyondClient(final Evidence row) {
-        return row.get(Counter.FLIGHT_TIME) >= CommonRules.DOMINANT * row.get(Counter.MEDIAN_LATENCY);
+        return row.get(Counter.FLIGHT_TIME) >= CommonRules.DOMINANT_LATENCY_FRACTION * row.get(Counter.MEDIAN_LATENCY);
     }
 }

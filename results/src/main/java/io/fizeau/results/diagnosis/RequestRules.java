@@ -49,7 +49,8 @@ final class RequestRules {
     private RequestRules() {}
 
     private static Optional<Diagnosis> busyClient(final Evidence row) {
-        final boolean sleepsOften = Double.isNaN(serverCpus(row)) && row.get(Counter.WAKE_UPS) >= CommonRules.DOMINANT;
+        final boolean sleepsOften =
+                Double.isNaN(serverCpus(row)) && row.get(Counter.WAKE_UPS) >= CommonRules.FREQUENT_WAKE_UPS_PER_MESSAGE;
         return Diagnosis.when(
                 row.get(CLIENT_BUSY) >= (sleepsOften || serverCpus(row) >= FULL_CPU ? FULL_CPU : CommonRules.SATURATED),
                 Bottleneck.CLIENT,
@@ -85,10 +86,11 @@ final class RequestRules {
                 row.get(CLIENT_BUSY) * row.get(row.load() == Load.CLOSED_LOOP ? MEDIAN_LATENCY : MESSAGE_INTERVAL);
         final double waitNs = row.get(MEDIAN_LATENCY) - clientNs - row.sum(RTT, TRANSMISSION_TIME);
         // A long response needs an unknown number of round trips.
-        final boolean isKnown = row.sum(RTT) == 0 || row.get(PROCESS_CPU) >= CommonRules.DOMINANT * waitNs;
+        final boolean isKnown =
+                row.sum(RTT) == 0 || row.get(PROCESS_CPU) >= CommonRules.DOMINANT_LATENCY_FRACTION * waitNs;
         final Bottleneck side = clientNs > waitNs ? Bottleneck.CLIENT : Bottleneck.SERVER;
         return Diagnosis.when(
-                isKnown && clientNs + waitNs >= CommonRules.DOMINANT * row.get(MEDIAN_LATENCY),
+                isKnown && clientNs + waitNs >= CommonRules.DOMINANT_LATENCY_FRACTION * row.get(MEDIAN_LATENCY),
                 Math.max(clientNs, waitNs) >= ASYMMETRY * Math.min(clientNs, waitNs) ? side : Bottleneck.BOTH_SIDES,
                 "the client is busy for " + NumberFormats.duration(clientNs) + " per request, and waits "
                         + NumberFormats.duration(Math.max(0, waitNs)) + " for the server");
@@ -98,7 +100,7 @@ final class RequestRules {
     private static boolean hasNoHiddenQueue(final Evidence row) {
         return (row.sum(RTT) == 0 || row.get(RELAY_BUSY) >= 0)
                 && row.drops() == 0
-                && row.sum(LINK_UTILIZATION) < CommonRules.DOMINANT;
+                && row.sum(LINK_UTILIZATION) < CommonRules.MAX_UNQUEUED_LINK_UTILIZATION;
     }
 
     private static double serverCpus(final Evidence row) {
