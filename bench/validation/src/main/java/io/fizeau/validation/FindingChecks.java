@@ -26,7 +26,7 @@ final class FindingChecks {
                 .toList();
         final boolean isFound =
                 reasons.stream().anyMatch(reason -> reason.kind().equals(expected));
-        final String expectedText = "INVALID, \"" + expected.label() + '"';
+        final String expectedText = "INVALID, " + expected;
         return SelfTestOutcome.categorical(
                 selfTestName,
                 checkName,

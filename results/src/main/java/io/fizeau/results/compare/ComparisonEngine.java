@@ -403,7 +403,7 @@ final class ComparisonEngine {
                         + rowMetric.id());
             }
             if (WarmUpMetrics.isUnsettled(forks)) {
-                warnings.add(FindingKind.WARM_UP_UNSETTLED.label());
+                warnings.add("warm-up not settled");
             }
             if (value.forks().uncertainCount() > 0) {
                 warnings.add(rowMetric.id() + " is uncertain in "

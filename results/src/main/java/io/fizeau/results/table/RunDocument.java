@@ -24,7 +24,6 @@ import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.suite.SuiteTotal;
 import io.fizeau.results.validity.Finding;
-import io.fizeau.results.validity.FindingKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -256,25 +255,29 @@ final class RunDocument {
         return evaluation.scenarios().stream().flatMap(scenario -> scenario.members().stream());
     }
 
-    /** Returns one line for each kind of warning, with the text of the first affected row. */
+    /** Returns one line for all warnings that are {@linkplain Finding#isLike alike}, with the text of the first. */
     private List<String> warnings() {
-        final Map<FindingKind, Finding> examples = new LinkedHashMap<>();
-        members()
-                .flatMap(member -> evaluation.validity(member).findings().stream())
-                .filter(finding -> !finding.invalidates())
-                .forEach(finding -> examples.putIfAbsent(finding.kind(), finding));
-        return examples.values().stream()
+        final List<Finding> examples = new ArrayList<>();
+        for (final Finding finding : members().flatMap(this::findings).toList()) {
+            if (!finding.invalidates() && examples.stream().noneMatch(finding::isLike)) {
+                examples.add(finding);
+            }
+        }
+        return examples.stream()
                 .sorted(Comparator.comparing(finding -> finding.kind().category()))
-                .map(finding -> rowNames(member -> evaluation.validity(member).has(finding.kind())) + ": "
-                        + finding.text() + (hasOtherValues(finding) ? " (first row)." : "."))
+                .map(finding -> rowNames(member -> findings(member).anyMatch(finding::isLike)) + ": " + finding.text()
+                        + (hasOtherValues(finding) ? " (first row)." : "."))
                 .toList();
     }
 
     private boolean hasOtherValues(final Finding example) {
         return members()
-                .flatMap(member -> evaluation.validity(member).findings().stream())
-                .anyMatch(other ->
-                        other.kind().equals(example.kind()) && !other.text().equals(example.text()));
+                .flatMap(this::findings)
+                .anyMatch(other -> other.isLike(example) && !other.text().equals(example.text()));
+    }
+
+    private Stream<Finding> findings(final ScenarioMember member) {
+        return evaluation.validity(member).findings().stream();
     }
 
     private String rowNames(final Predicate<ScenarioMember> isIncluded) {

@@ -16,9 +16,14 @@ import org.jspecify.annotations.Nullable;
  * A finding: a warning about a row, or a reason why the row is invalid. The kind and the values are machine-readable;
  * the text is for display.
  *
- * @param values the numbers and strings for the placeholders in the template of the kind, by name.
+ * @param label a few words for the table cell of a row that this finding invalidates.
+ * @param template the text with placeholders: {@code {name}} is printed as it is, {@code {name:ns}} as a duration,
+ *     {@code {name:%}} is a fraction printed as a percentage, {@code {name:#}} has three significant digits, and
+ *     {@code {name:fork}} is a count followed by that noun.
+ * @param values the numbers and strings for the placeholders in the template, by name.
  */
-public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Object> values) {
+public record Finding(
+        FindingKind kind, FindingSeverity severity, String label, String template, Map<String, Object> values) {
     /**
      * The maximum fraction of forks that a problem may affect without invalidating the row. A problem that rare is
      * attributed to the host.
@@ -32,23 +37,29 @@ public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Ob
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
+    /** Creates a finding that never invalidates a row, and therefore needs no label. */
+    static Finding warning(final FindingKind kind, final String template, final Object... values) {
+        return of(kind, false, "", template, values);
+    }
+
+    static Finding invalid(final FindingKind kind, final String label, final String template, final Object... values) {
+        return of(kind, true, label, template, values);
+    }
+
     /**
-     * Creates a warning.
+     * Creates a finding.
      *
-     * @param values one for each placeholder in the template of the kind, in order.
+     * @param values one for each placeholder in the template, in order.
      * @throws IllegalArgumentException if the number of values does not match.
      */
-    public static Finding warning(final FindingKind kind, final Object... values) {
-        return of(kind, false, values);
-    }
-
-    static Finding invalid(final FindingKind kind, final Object... values) {
-        return of(kind, true, values);
-    }
-
-    static Finding of(final FindingKind kind, final boolean isInvalidating, final Object... values) {
+    static Finding of(
+            final FindingKind kind,
+            final boolean isInvalidating,
+            final String label,
+            final String template,
+            final Object... values) {
         final List<String> names = PLACEHOLDER
-                .matcher(kind.template())
+                .matcher(template)
                 .results()
                 .map(placeholder -> placeholder.group(1))
                 .toList();
@@ -59,7 +70,12 @@ public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Ob
         for (int i = 0; i < values.length; i++) {
             valuesByName.put(names.get(i), values[i]);
         }
-        return new Finding(kind, isInvalidating ? FindingSeverity.INVALID : FindingSeverity.WARNING, valuesByName);
+        return new Finding(
+                kind,
+                isInvalidating ? FindingSeverity.INVALID : FindingSeverity.WARNING,
+                label,
+                template,
+                valuesByName);
     }
 
     /** Returns whether the row is invalid because of this finding. */
@@ -67,14 +83,14 @@ public record Finding(FindingKind kind, FindingSeverity severity, Map<String, Ob
         return severity == FindingSeverity.INVALID;
     }
 
-    /** Returns a few words without values, for a table cell. */
-    public String label() {
-        return kind.label();
+    /** Returns whether another finding differs at most in its values and its severity. */
+    public boolean isLike(final Finding other) {
+        return kind.equals(other.kind) && label.equals(other.label) && template.equals(other.template);
     }
 
     /** Returns one line with the values and without the name of the row. */
     public String text() {
-        return PLACEHOLDER.matcher(kind.template()).replaceAll(match -> Matcher.quoteReplacement(render(match)));
+        return PLACEHOLDER.matcher(template).replaceAll(match -> Matcher.quoteReplacement(render(match)));
     }
 
     /** Returns the JSON form: kind, severity, values and text. */

@@ -65,17 +65,33 @@ final class HostRules {
                 .map(role -> role.getValue() + " " + role.getKey())
                 .collect(Collectors.joining(", "));
         if (allowedCpuCount > 0 && count > allowedCpuCount) {
-            return Stream.of(Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, count, roles, allowedCpuCount));
+            return Stream.of(oversubscribed(count, roles, allowedCpuCount));
         }
         final String clientCpu = notes.getOrDefault("clientCpu", "");
         final boolean isShared = clientCpu.matches("\\d+") && clientCpu.equals(notes.get("serverCpu"));
         if (isShared && SPIN.equals(notes.get("clientWaits")) && SPIN.equals(notes.get("serverWaits"))) {
-            return Stream.of(Finding.invalid(FindingKind.CPUS_OVERSUBSCRIBED, 2, "1 client, 1 server", 1));
+            return Stream.of(oversubscribed(2, "1 client, 1 server", 1));
         }
         final int coreCount = parseCount(notes.get("usableCores"));
         return coreCount > 0 && count > coreCount
-                ? Stream.of(Finding.warning(FindingKind.TOO_FEW_CORES, count, roles, coreCount))
+                ? Stream.of(Finding.warning(
+                        FindingKind.TOO_FEW_CORES,
+                        "{threads} spinning threads ({roles}) need a core each, but the run has {cores:core},"
+                                + " without SMT siblings, efficiency cores and CPUs beyond the quota",
+                        count,
+                        roles,
+                        coreCount))
                 : Stream.empty();
+    }
+
+    private static Finding oversubscribed(final int threads, final String roles, final int cpus) {
+        return Finding.invalid(
+                FindingKind.CPUS_OVERSUBSCRIBED,
+                "oversubscribed",
+                "{threads} spinning threads ({roles}) on {cpus:CPU}",
+                threads,
+                roles,
+                cpus);
     }
 
     /** Reports that the cgroup's CPU quota has stopped the row's threads. */
@@ -86,7 +102,11 @@ final class HostRules {
                 .average()
                 .orElse(Double.NaN);
         return fraction > MAX_THROTTLED_FRACTION
-                ? Stream.of(Finding.warning(FindingKind.CPU_THROTTLED, fraction))
+                ? Stream.of(Finding.warning(
+                        FindingKind.CPU_THROTTLED,
+                        "throttled in {fraction:%} of the periods of the cgroup's CPU quota: raise the quota, or"
+                                + " replace it by a cpuset",
+                        fraction))
                 : Stream.empty();
     }
 
@@ -100,6 +120,7 @@ final class HostRules {
                                 row, Boolean.parseBoolean(fork.note(side + "BufferCapsWindow"))))
                         .map(fork -> Finding.warning(
                                 FindingKind.BUFFER_CAPPED,
+                                "limited by a socket buffer that the kernel capped ({buffers}): {remedy}",
                                 fork.note(side + "BufferCap"),
                                 fork.note(side + "BufferRemedy"))))
                 .distinct();

@@ -23,6 +23,7 @@ final class Invariants {
     private static final double BURST_TOLERANCE = 1.05;
 
     private static final String MAX = ":max";
+    private static final String PERCENTILES_OUT_OF_ORDER = "percentiles out of order";
 
     private Invariants() {}
 
@@ -53,7 +54,7 @@ final class Invariants {
                 .sorted()
                 .map(label -> label.substring(0, label.length() - MAX.length()))
                 .flatMap(latency -> checkAscending(
-                        FindingKind.PERCENTILES_OUT_OF_ORDER,
+                        PERCENTILES_OUT_OF_ORDER,
                         fork,
                         HISTOGRAM_TOLERANCE,
                         Metrics.PERCENTILES.stream()
@@ -67,7 +68,7 @@ final class Invariants {
      */
     private static Stream<Finding> displayedPercentiles(final Row row) {
         return checkAscending(
-                FindingKind.PERCENTILES_OUT_OF_ORDER,
+                PERCENTILES_OUT_OF_ORDER,
                 percentileName -> RowMetrics.value(row, Metrics.percentile(percentileName))
                         .value(),
                 HISTOGRAM_TOLERANCE,
@@ -82,7 +83,7 @@ final class Invariants {
             chains.add(List.of("flight:" + percentileName, "service:" + percentileName, "response:" + percentileName));
         }
         return chains.stream()
-                .flatMap(chain -> checkAscending(FindingKind.PART_EXCEEDS_WHOLE, fork, HISTOGRAM_TOLERANCE, chain));
+                .flatMap(chain -> checkAscending("inconsistent metrics", fork, HISTOGRAM_TOLERANCE, chain));
     }
 
     private static Stream<Finding> counters(final ForkResult fork) {
@@ -95,7 +96,13 @@ final class Invariants {
             return Stream.empty();
         }
         return Stream.of(Finding.invalid(
-                FindingKind.COUNTERS_INCONSISTENT, Math.round(scheduled), Math.round(accepted), Math.round(outcomes)));
+                FindingKind.INVARIANT_VIOLATED,
+                "counters inconsistent",
+                "message counters inconsistent: {scheduled} scheduled, {accepted} accepted, {outcomes}"
+                        + " on time, late or lost",
+                Math.round(scheduled),
+                Math.round(accepted),
+                Math.round(outcomes)));
     }
 
     /** Checks goodput, because {@code wire:bytes} also counts the reverse direction and the packets that are dropped. */
@@ -108,7 +115,12 @@ final class Invariants {
                 ? ForkMetrics.throughputPerSecond(fork) * row.key().number("messageBytes") * Byte.SIZE / 1e6
                 : ForkMetrics.secondary(fork, "goodput");
         return goodputMbit > BURST_TOLERANCE * linkMbit
-                ? Stream.of(Finding.invalid(FindingKind.LINK_RATE_EXCEEDED, goodputMbit, linkMbit))
+                ? Stream.of(Finding.invalid(
+                        FindingKind.INVARIANT_VIOLATED,
+                        "link rate exceeded",
+                        "link rate exceeded: goodput {goodputMbit:#} > {linkMbit:#} Mbit/s",
+                        goodputMbit,
+                        linkMbit))
                 : Stream.empty();
     }
 
@@ -140,16 +152,21 @@ final class Invariants {
                 .count();
         return rounds == forks.size()
                 ? Stream.empty()
-                : Stream.of(Finding.invalid(FindingKind.FORKS_DO_NOT_MATCH_ROUNDS, forks.size(), rounds));
+                : Stream.of(Finding.invalid(
+                        FindingKind.INVARIANT_VIOLATED,
+                        "forks do not match rounds",
+                        "forks do not match rounds: {forks:fork} in {rounds:round}",
+                        forks.size(),
+                        rounds));
     }
 
     private static Stream<Finding> checkAscending(
-            final FindingKind kind, final ForkResult fork, final double tolerance, final List<String> labels) {
-        return checkAscending(kind, label -> ForkMetrics.mergedSecondary(fork, label), tolerance, labels);
+            final String violation, final ForkResult fork, final double tolerance, final List<String> labels) {
+        return checkAscending(violation, label -> ForkMetrics.mergedSecondary(fork, label), tolerance, labels);
     }
 
     private static Stream<Finding> checkAscending(
-            final FindingKind kind,
+            final String violation,
             final ToDoubleFunction<String> durationNs,
             final double tolerance,
             final List<String> metrics) {
@@ -158,7 +175,14 @@ final class Invariants {
         for (final String metric : metrics) {
             final double valueNs = durationNs.applyAsDouble(metric);
             if (previousNs > tolerance * valueNs) {
-                return Stream.of(Finding.invalid(kind, previousMetric, previousNs, metric, valueNs));
+                return Stream.of(Finding.invalid(
+                        FindingKind.INVARIANT_VIOLATED,
+                        violation,
+                        violation + ": {metric} {valueNs:ns} > {limit} {limitNs:ns}",
+                        previousMetric,
+                        previousNs,
+                        metric,
+                        valueNs));
             }
             if (!Double.isNaN(valueNs)) {
                 previousMetric = metric;

@@ -38,7 +38,11 @@ final class LinkRules {
                 && Diagnosis.of(row)
                         .filter(diagnosis -> diagnosis.bottleneck() == Bottleneck.LOSS)
                         .isEmpty()) {
-            findings.add(Finding.warning(FindingKind.RECEIVE_BUFFER_OVERRUN, overrunCount, emulatedForks.size()));
+            findings.add(Finding.warning(
+                    FindingKind.LINK_FAULT,
+                    "a socket receive buffer overflowed in {affected} of {forks:fork}",
+                    overrunCount,
+                    emulatedForks.size()));
         }
         final long relayLimitedCount = emulatedForks.stream()
                 .map(LinkLoad::of)
@@ -48,12 +52,19 @@ final class LinkRules {
             findings.add(Finding.of(
                     FindingKind.LINK_EMULATOR_LIMITED,
                     relayLimitedCount > Finding.MAX_AFFECTED_FRACTION * emulatedForks.size(),
+                    "emulator too slow",
+                    "the link emulator was the bottleneck in {affected} of {forks:fork}: give --impair a"
+                            + " rate that this host can forward, such as rate=100mbit",
                     relayLimitedCount,
                     emulatedForks.size()));
         }
 
         if (emulatedForks.size() < row.successfulForks().size() && !NO_IMPAIRMENT.contains(impairment)) {
-            findings.add(Finding.invalid(FindingKind.IMPAIRMENT_NOT_APPLIED, impairment));
+            findings.add(Finding.invalid(
+                    FindingKind.LINK_FAULT,
+                    "impairment not applied",
+                    "measured without the impairment {impairment}",
+                    impairment));
         }
         return findings.build();
     }
@@ -65,10 +76,13 @@ final class LinkRules {
             // Host stalls also delay the emulator. They are part of the latency, and the row reports them.
             case "DELAY_INACCURATE" ->
                 Stream.of(Finding.of(
-                        FindingKind.LINK_DELAY_INACCURATE,
+                        FindingKind.LINK_EMULATOR_LIMITED,
                         !StallMetrics.isRecorded(row) && !isRarelyInaccurate(row),
+                        "link delay inaccurate",
+                        "emulated link: {detail}",
                         detail));
-            default -> Stream.of(Finding.invalid(FindingKind.LINK_FAULT, detail));
+            default ->
+                Stream.of(Finding.invalid(FindingKind.LINK_FAULT, "link fault", "emulated link: {detail}", detail));
         };
     }
 

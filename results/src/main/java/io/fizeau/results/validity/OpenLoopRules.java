@@ -39,7 +39,13 @@ final class OpenLoopRules {
         return count == 0
                 ? Stream.empty()
                 : Stream.of(Finding.of(
-                        FindingKind.SATURATED, count > Finding.MAX_AFFECTED_FRACTION * forkCount, count, forkCount));
+                        FindingKind.SATURATED,
+                        count > Finding.MAX_AFFECTED_FRACTION * forkCount,
+                        "saturated",
+                        "saturated: the responses did not keep up with the offered rate in {affected} of"
+                                + " {forks:fork}, so the latencies are lower bounds; 'fizeau sweep' finds the limit",
+                        count,
+                        forkCount));
     }
 
     /** Warns if at least half of the forks had excessive schedule lag. */
@@ -54,6 +60,8 @@ final class OpenLoopRules {
         final ScheduleLag maxLag = lags.stream().reduce(lags.get(0), (a, b) -> a.lagNs() >= b.lagNs() ? a : b);
         return Stream.of(Finding.warning(
                 FindingKind.GENERATOR_LAG,
+                "schedule lag of the load generator: up to {lagNs:ns} at {percentile} in {affected} of"
+                        + " {forks:fork}, more than {limit:%} of the response time; the transport did not cause it",
                 maxLag.lagNs(),
                 maxLag.isMax() ? "max" : "p99",
                 lags.size(),
@@ -70,26 +78,46 @@ final class OpenLoopRules {
                 .allMatch(Saturation::isHeldBack);
         return Stream.of(
                         // Over an impaired link, loss recovery can take longer than the deadline.
-                        counter(row, "lost", FindingKind.DEADLINE_MISSED, isReliable && !LinkRules.isImpaired(row))
+                        counter(
+                                        row,
+                                        "lost",
+                                        "deadline missed",
+                                        "{messages:message} without a response before the deadline",
+                                        isReliable && !LinkRules.isImpaired(row))
                                 .filter(finding -> !isHeldBack),
-                        counter(row, "corrupt", FindingKind.MESSAGES_CORRUPT, true),
-                        counter(row, "duplicated", FindingKind.MESSAGES_DUPLICATED, isReliable),
-                        counter(row, "reordered", FindingKind.MESSAGES_REORDERED, guarantees.contains("ordered")))
+                        counter(row, "corrupt", "messages corrupt", "{messages:message} corrupt", true),
+                        counter(row, "duplicated", "messages duplicated", "{messages:message} duplicated", isReliable),
+                        counter(
+                                row,
+                                "reordered",
+                                "messages reordered",
+                                "{messages:message} out of order",
+                                guarantees.contains("ordered")))
                 .flatMap(findings -> findings);
     }
 
     private static Stream<Finding> counter(
-            final Row row, final String counter, final FindingKind kind, final boolean violatesGuarantee) {
+            final Row row,
+            final String counter,
+            final String label,
+            final String template,
+            final boolean violatesGuarantee) {
         final long count = Math.round(row.successfulForks().stream()
                 .mapToDouble(fork -> OpenLoopMetrics.count(fork, counter))
                 .sum());
-        return count == 0 ? Stream.empty() : Stream.of(Finding.of(kind, violatesGuarantee, count));
+        return count == 0
+                ? Stream.empty()
+                : Stream.of(Finding.of(FindingKind.DELIVERY_FAULT, violatesGuarantee, label, template, count));
     }
 
     private static Stream<Finding> replayCoverage(final Row row) {
         final double fraction = RowMetrics.value(row, Metrics.REPLAY_FRACTION).value();
         return fraction < MIN_REPLAY_FRACTION
-                ? Stream.of(Finding.warning(FindingKind.TRACE_PARTLY_REPLAYED, fraction))
+                ? Stream.of(Finding.warning(
+                        FindingKind.TRACE_PARTLY_REPLAYED,
+                        "only the first {fraction:%} of the trace's rows were replayed: use a longer fork ('--"
+                                + " -r TIME'), a higher speed or a shorter trace",
+                        fraction))
                 : Stream.empty();
     }
 
@@ -97,7 +125,11 @@ final class OpenLoopRules {
         final double resolutionNs =
                 RowMetrics.value(row, Metrics.REPLAY_RESOLUTION).value();
         return resolutionNs > 0
-                ? Stream.of(Finding.warning(FindingKind.COARSE_TIMESTAMPS, resolutionNs))
+                ? Stream.of(Finding.warning(
+                        FindingKind.COARSE_TIMESTAMPS,
+                        "the trace's timestamps have a resolution of {resolutionNs:ns}, so its rows were sent in"
+                                + " bursts: --spread distributes them",
+                        resolutionNs))
                 : Stream.empty();
     }
 }

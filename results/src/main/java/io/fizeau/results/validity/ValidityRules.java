@@ -55,6 +55,9 @@ final class ValidityRules {
             ValidityRules::checkWarmUp,
             ValidityRules::checkFallbacks);
 
+    private static final String NO_STEADY_STATE =
+            "no steady state, because {reason}: warm up longer with '-- -wi N -w TIME'";
+
     private ValidityRules() {}
 
     /** The counters of a JMH jar may have the labels of the suites' results, without their meaning. */
@@ -70,28 +73,37 @@ final class ValidityRules {
                 .toList();
     }
 
-    /** Returns one finding for each kind that forks reported, with the text of the first. Violations come first. */
+    /** Returns one finding for each kind and label that forks reported, with the first text. Violations come first. */
     private static Stream<Finding> checkReportedFindings(final Run run, final Row row) {
-        final Map<FindingKind, List<ForkFinding>> reportsByKind = new LinkedHashMap<>();
+        final Map<Map.Entry<FindingKind, String>, List<ForkFinding>> reportsByKind = new LinkedHashMap<>();
         for (final ForkResult fork : row.forks()) {
             for (final ForkFinding report : fork.entry().findings()) {
                 if (fork.entry().ok() || report.violates()) {
                     reportsByKind
-                            .computeIfAbsent(FindingKind.of(report), any -> new ArrayList<>())
+                            .computeIfAbsent(
+                                    Map.entry(FindingKind.of(report), report.label()), any -> new ArrayList<>())
                             .add(report);
                 }
             }
         }
         final int forkCount = row.successfulForks().size();
         final List<Finding> findings = new ArrayList<>();
-        reportsByKind.forEach((kind, reports) -> {
+        reportsByKind.forEach((kindAndLabel, reports) -> {
+            final FindingKind kind = kindAndLabel.getKey();
             final ForkFinding first = reports.get(0);
             if (first.violates()) {
-                findings.add(0, Finding.invalid(kind, first.text()));
+                findings.add(0, Finding.invalid(kind, first.label(), "{text}", first.text()));
             } else {
                 final boolean isInvalid = first.impact() == ForkImpact.DISTORTION
                         && reports.size() > Finding.MAX_AFFECTED_FRACTION * forkCount;
-                findings.add(Finding.of(kind, isInvalid, first.text(), reports.size(), forkCount));
+                findings.add(Finding.of(
+                        kind,
+                        isInvalid,
+                        first.label(),
+                        "{text} ({affected} of {forks:fork})",
+                        first.text(),
+                        reports.size(),
+                        forkCount));
             }
         });
         return findings.stream();
@@ -100,7 +112,7 @@ final class ValidityRules {
     private static Stream<Finding> checkFallbacks(final Run run, final Row row) {
         return Stream.concat(notes(row, "clientFallback"), notes(row, "serverFallback"))
                 .distinct()
-                .map(fallback -> Finding.warning(FindingKind.FALLBACK, fallback));
+                .map(fallback -> Finding.warning(FindingKind.FALLBACK, "fallback: {fallback}", fallback));
     }
 
     private static Stream<String> notes(final Row row, final String name) {
@@ -110,7 +122,11 @@ final class ValidityRules {
     private static Stream<Finding> checkAvailability(final Run run, final Row row) {
         return run.transport(row.key()).stream()
                 .filter(transport -> !transport.available())
-                .map(transport -> Finding.invalid(FindingKind.TRANSPORT_UNAVAILABLE, orUnknown(transport.reason())));
+                .map(transport -> Finding.invalid(
+                        FindingKind.TRANSPORT_UNAVAILABLE,
+                        "transport unavailable",
+                        "transport unavailable: {reason}",
+                        orUnknown(transport.reason())));
     }
 
     private static Stream<Finding> checkConformance(final Run run, final Row row) {
@@ -119,14 +135,30 @@ final class ValidityRules {
         }
         final Optional<TckOutcome> tck = run.transport(row.key()).map(ManifestTransport::tck);
         if (tck.isEmpty()) {
-            return Stream.of(Finding.invalid(FindingKind.TRANSPORT_UNKNOWN));
+            return Stream.of(Finding.invalid(
+                    FindingKind.TRANSPORT_UNKNOWN,
+                    "transport not in manifest",
+                    "the manifest does not list this transport"));
         }
         final String detail = tck.get().detail();
         return switch (tck.get().verdict()) {
             case "PASSED", "NOT_APPLICABLE" ->
-                detail.isEmpty() ? Stream.empty() : Stream.of(Finding.warning(FindingKind.TCK_WARNING, detail));
-            case "NOT_RUN" -> Stream.of(Finding.invalid(FindingKind.TCK_NOT_RUN, orUnknown(detail)));
-            default -> Stream.of(Finding.invalid(FindingKind.TCK_FAILED, orUnknown(detail)));
+                detail.isEmpty()
+                        ? Stream.empty()
+                        : Stream.of(Finding.warning(
+                                FindingKind.TCK_FAULT, "conformance tests passed with a warning: {detail}", detail));
+            case "NOT_RUN" ->
+                Stream.of(Finding.invalid(
+                        FindingKind.TCK_NOT_RUN,
+                        "conformance tests not run",
+                        "conformance tests not run: {detail}",
+                        orUnknown(detail)));
+            default ->
+                Stream.of(Finding.invalid(
+                        FindingKind.TCK_FAULT,
+                        "conformance tests failed",
+                        "conformance tests failed: {detail}",
+                        orUnknown(detail)));
         };
     }
 
@@ -138,7 +170,12 @@ final class ValidityRules {
                 .filter(fork -> !fork.note("clientJvm").isEmpty()
                         && !fork.note("serverJvm").isEmpty())
                 .filter(fork -> !fork.note("clientJvm").equals(fork.note("serverJvm")))
-                .map(fork -> Finding.invalid(FindingKind.JVM_MISMATCH, fork.note("clientJvm"), fork.note("serverJvm")))
+                .map(fork -> Finding.invalid(
+                        FindingKind.JVM_MISMATCH,
+                        "JVMs differ",
+                        "client and server ran on different JVMs: {client} and {server}",
+                        fork.note("clientJvm"),
+                        fork.note("serverJvm")))
                 .distinct();
     }
 
@@ -160,8 +197,10 @@ final class ValidityRules {
                 .collect(Collectors.joining("; "));
         final int forkCount = row.forks().size();
         return Stream.of(Finding.of(
-                FindingKind.FORKS_FAILED,
+                FindingKind.FORKS_MISSING,
                 failedEntries.size() > Finding.MAX_AFFECTED_FRACTION * forkCount,
+                "forks failed",
+                "{failed} of {forks:fork} failed: {reason}",
                 failedEntries.size(),
                 forkCount,
                 reasons));
@@ -177,7 +216,12 @@ final class ValidityRules {
         }
         final RoundCounts rounds = run.manifest().rounds();
         if (!run.manifest().complete() && rounds.finished() < rounds.planned()) {
-            return Stream.of(Finding.invalid(FindingKind.RUN_INCOMPLETE, rounds.finished(), rounds.planned()));
+            return Stream.of(Finding.invalid(
+                    FindingKind.FORKS_MISSING,
+                    "forks missing",
+                    "forks missing: the run stopped after {finished} of {planned} rounds",
+                    rounds.finished(),
+                    rounds.planned()));
         }
         final Set<Integer> missingRounds = run.rows().stream()
                 .filter(other -> other.key().benchmark().equals(row.key().benchmark()))
@@ -197,6 +241,8 @@ final class ValidityRules {
                 ? Stream.empty()
                 : Stream.of(Finding.invalid(
                         FindingKind.FORKS_MISSING,
+                        "forks missing",
+                        "{missing:fork} missing: no fork in round {rounds}",
                         missingRounds.size(),
                         missingRounds.stream().map(round -> "" + (round + 1)).collect(Collectors.joining(", "))));
     }
@@ -217,7 +263,11 @@ final class ValidityRules {
         return emptyCount == 0
                 ? Stream.empty()
                 : Stream.of(Finding.invalid(
-                        FindingKind.NO_SAMPLES, emptyCount, row.forks().size()));
+                        FindingKind.NO_SAMPLES,
+                        "no samples",
+                        "no samples in {affected} of {forks:fork}",
+                        emptyCount,
+                        row.forks().size()));
     }
 
     private static Stream<Finding> checkEmptyIterations(final Run run, final Row row) {
@@ -229,7 +279,11 @@ final class ValidityRules {
                 scores.stream().filter(value -> !Double.isFinite(value)).count();
         return missingCount == 0
                 ? Stream.empty()
-                : Stream.of(Finding.warning(FindingKind.EMPTY_ITERATIONS, missingCount, scores.size()));
+                : Stream.of(Finding.warning(
+                        FindingKind.EMPTY_ITERATIONS,
+                        "{affected} of {iterations} iterations have no score and are excluded",
+                        missingCount,
+                        scores.size()));
     }
 
     private static boolean hasSamples(final ForkResult fork) {
@@ -249,7 +303,8 @@ final class ValidityRules {
         final boolean isReliable = run.transport(row.key())
                 .filter(t -> t.guarantees().contains("reliable"))
                 .isPresent();
-        return Stream.of(Finding.of(FindingKind.MESSAGES_LOST, isReliable, lostCount));
+        return Stream.of(Finding.of(
+                FindingKind.DELIVERY_FAULT, isReliable, "messages lost", "{messages:message} lost", lostCount));
     }
 
     private static Stream<Finding> checkTimeSlicing(final Run run, final Row row) {
@@ -261,6 +316,7 @@ final class ValidityRules {
                 .limit(1)
                 .map(reason -> Finding.warning(
                         FindingKind.NOT_SLICED,
+                        "not time-sliced in {affected} of {forks:fork}: {reason}",
                         reasons.size(),
                         row.successfulForks().size(),
                         reason));
@@ -268,7 +324,8 @@ final class ValidityRules {
 
     private static Stream<Finding> checkWarmUp(final Run run, final Row row) {
         if (WarmUpMetrics.isDrifting(row.successfulForks())) {
-            return Stream.of(Finding.warning(FindingKind.NO_STEADY_STATE, "the score was still drifting"));
+            return Stream.of(
+                    Finding.warning(FindingKind.WARM_UP_UNSETTLED, NO_STEADY_STATE, "the score was still drifting"));
         }
         if (!WarmUpMetrics.isUnsettled(row.successfulForks())) {
             return Stream.empty();
@@ -276,7 +333,11 @@ final class ValidityRules {
         return Stream.of(
                 run.manifest().isJarRun()
                         ? Finding.warning(
-                                FindingKind.NO_STEADY_STATE, "the JVM was still compiling or growing its heap")
-                        : Finding.warning(FindingKind.WARM_UP_UNSETTLED));
+                                FindingKind.WARM_UP_UNSETTLED,
+                                NO_STEADY_STATE,
+                                "the JVM was still compiling or growing its heap")
+                        : Finding.warning(
+                                FindingKind.WARM_UP_UNSETTLED,
+                                "warm-up had not settled; 'fizeau run' warms up longer with '-- -wi 10 -w 3s'"));
     }
 }

@@ -58,7 +58,7 @@ class StoreQueryTest {
                         + " WHERE metric = 'p50' ORDER BY value"))
                 .containsExactly(List.of("-XX:+UseG1GC", false, 100.0), List.of("-XX:+UseZGC", true, 200.0));
         assertThat(query("SELECT variant, kind, details['detail'] FROM findings WHERE run = 'gc'"))
-                .containsExactly(List.of("zgc", "TCK_FAILED", "order"));
+                .containsExactly(List.of("zgc", "TCK_FAULT", "order"));
     }
 
     @Test

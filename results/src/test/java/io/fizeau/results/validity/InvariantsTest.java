@@ -1,6 +1,7 @@
 package io.fizeau.results.validity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.metric.ForkMetrics;
@@ -26,20 +27,20 @@ class InvariantsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "PERCENTILES_OUT_OF_ORDER, response:p99, response:max",
-        "PART_EXCEEDS_WHOLE, service:p50, response:p50",
-        "COUNTERS_INCONSISTENT, messages:accepted, messages:scheduled",
-        "LINK_RATE_EXCEEDED, goodput, unrelated"
+        "percentiles out of order, response:p99, response:max",
+        "inconsistent metrics, service:p50, response:p50",
+        "counters inconsistent, messages:accepted, messages:scheduled",
+        "link rate exceeded, goodput, unrelated"
     })
-    void shouldInvalidateWithoutClamping(final String kind, final String metric, final String limit) {
+    void shouldInvalidateWithoutClamping(final String label, final String metric, final String limit) {
         final Run equal = run(Map.of(metric, 10.0, limit, 10.0));
         assertThat(Validity.of(equal, equal.rows().get(0)).reasons()).isEmpty();
 
         final Run run = run(Map.of(metric, 11.0, limit, 10.0));
         final Row row = run.rows().get(0);
         assertThat(Invariants.findings(run, row))
-                .map(finding -> finding.kind().name())
-                .containsExactly(kind);
+                .extracting(Finding::kind, Finding::label)
+                .containsExactly(tuple(FindingKind.INVARIANT_VIOLATED, label));
         assertThat(Validity.of(run, row).isValid()).isFalse();
         assertThat(ForkMetrics.mergedSecondary(row.forks().get(0), metric)).isEqualTo(11);
     }
@@ -51,8 +52,8 @@ class InvariantsTest {
                 .closed(0, "udp", 100)
                 .write());
         assertThat(Invariants.rounds(run, run.rows().get(0)))
-                .extracting(Finding::kind)
-                .containsExactly(FindingKind.FORKS_DO_NOT_MATCH_ROUNDS);
+                .extracting(Finding::kind, Finding::label)
+                .containsExactly(tuple(FindingKind.INVARIANT_VIOLATED, "forks do not match rounds"));
     }
 
     @Test

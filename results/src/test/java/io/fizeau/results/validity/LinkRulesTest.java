@@ -70,7 +70,7 @@ class LinkRulesTest {
                 .note("link", "tun")
                 .note("link.status", "DELAY_INACCURATE")
                 .note("link.verdict", "any wording");
-        assertThat(validity().kinds()).containsExactly(FindingKind.LINK_DELAY_INACCURATE);
+        assertThat(validity().kinds()).containsExactly(FindingKind.LINK_EMULATOR_LIMITED);
     }
 
     @Test

@@ -1,8 +1,10 @@
 package io.fizeau.results.validity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.RunResults;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.Run;
@@ -51,7 +53,10 @@ class ValidityRulesTest {
         assertThat(firstRowValidity().findings()).isEmpty();
 
         addWarmUp(3, "warmup:timedOut", 1);
-        assertThat(firstRowValidity().findings()).containsExactly(Finding.warning(FindingKind.WARM_UP_UNSETTLED));
+        assertOnlyFinding(
+                FindingKind.WARM_UP_UNSETTLED,
+                FindingSeverity.WARNING,
+                "warm-up had not settled; 'fizeau run' warms up longer with '-- -wi 10 -w 3s'");
     }
 
     private void addWarmUp(final int round, final String label, final double value) {
@@ -187,7 +192,7 @@ class ValidityRulesTest {
         builder.transport("tcp-lossless", "spinning", "reliable")
                 .fork(0, RunFolderBuilder.ONE_WAY, Map.of("transport", "tcp-nio"), "thrpt", primary, lost)
                 .fork(0, RunFolderBuilder.ONE_WAY, Map.of("transport", "tcp-lossless"), "thrpt", primary, lost);
-        assertThat(firstRowValidity().findings()).containsExactly(Finding.warning(FindingKind.MESSAGES_LOST, 3L));
+        assertOnlyFinding(FindingKind.DELIVERY_FAULT, FindingSeverity.WARNING, "3 messages lost");
         final Run run = read();
         assertThat(Validity.of(run, run.rows().get(1)).reasons()).containsExactly("3 messages lost");
     }
@@ -198,8 +203,7 @@ class ValidityRulesTest {
             builder.closed(round, "tcp-nio", 8000);
         }
         builder.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "peer closed");
-        assertThat(firstRowValidity().findings())
-                .containsExactly(Finding.warning(FindingKind.FORKS_FAILED, 1, 5, "peer closed"));
+        assertOnlyFinding(FindingKind.FORKS_MISSING, FindingSeverity.WARNING, "1 of 5 forks failed: peer closed");
     }
 
     @Test
@@ -244,17 +248,52 @@ class ValidityRulesTest {
         assertThat(firstRowValidity().findings()).isEmpty();
 
         builder.closed(2, "tcp-nio", 8000).note("clientJvm", "17.0.15 G1").note("serverJvm", "17.0.15 Serial");
-        assertThat(firstRowValidity().findings())
-                .containsExactly(Finding.invalid(FindingKind.JVM_MISMATCH, "17.0.15 G1", "17.0.15 Serial"));
+        assertOnlyFinding(
+                FindingKind.JVM_MISMATCH,
+                FindingSeverity.INVALID,
+                "client and server ran on different JVMs: 17.0.15 G1 and 17.0.15 Serial");
     }
 
     @Test
     void shouldExposeKindSeverityAndValuesAsJson() {
         builder.failed(0, RunFolderBuilder.CLOSED, "tcp-nio", "$1 {forks}");
         assertThat(firstRowValidity().fields())
-                .hasToString("{\"valid\":false,\"findings\":[{\"kind\":\"FORKS_FAILED\",\"severity\":\"INVALID\","
+                .hasToString("{\"valid\":false,\"findings\":[{\"kind\":\"FORKS_MISSING\",\"severity\":\"INVALID\","
                         + "\"values\":{\"failed\":1,\"forks\":1,\"reason\":\"$1 {forks}\"},"
                         + "\"text\":\"1 of 1 fork failed: $1 {forks}\"}]}");
+    }
+
+    @Test
+    void shouldNotMergeDifferentFindingsOfOneKindInTheNotes() {
+        addOpenLoop("tcp-nio", "messages:duplicated");
+        addOpenLoop("aeron-udp", "messages:reordered");
+
+        assertThat(RunResults.read(builder.write()).summaryText())
+                .containsPattern(" tcp-nio[^,:\\n]*: 3 messages duplicated\\.")
+                .containsPattern(" aeron-udp[^,:\\n]*: 3 messages out of order\\.");
+    }
+
+    private void addOpenLoop(final String spec, final String faultCounter) {
+        builder.customMetrics(
+                0,
+                "OpenLoopBenchmark.offered",
+                Map.of("transport", spec, "rate", "1000"),
+                1000,
+                Map.of(
+                        "messages:scheduled",
+                        1000.0,
+                        "messages:accepted",
+                        1000.0,
+                        "messages:onTime",
+                        1000.0,
+                        faultCounter,
+                        3.0));
+    }
+
+    private void assertOnlyFinding(final FindingKind kind, final FindingSeverity severity, final String text) {
+        assertThat(firstRowValidity().findings())
+                .extracting(Finding::kind, Finding::severity, Finding::text)
+                .containsExactly(tuple(kind, severity, text));
     }
 
     private Run read() {

@@ -11,6 +11,8 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.validity.FindingCategory;
+import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +111,8 @@ class TimeSlicesIT {
         Run run = run();
         assertThat(run.rows())
                 .filteredOn(row -> Validity.of(run, row).kinds().stream()
-                        .anyMatch(kind -> kind.name().equals(ForkFinding.DELIVERY_FAULT)))
+                        .anyMatch(kind ->
+                                kind.equals(new FindingKind(ForkFinding.DELIVERY_FAULT, FindingCategory.INVARIANT))))
                 .map(row -> row.key().transport())
                 .containsExactly(faulty);
     }

@@ -22,7 +22,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,9 +35,6 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * @param table the output of {@code show --format json}.
  */
 record CommandResult(Path folder, String text, JsonNode table, Map<String, String> rowParams) {
-    /** The findings that say that this host cannot emulate a link. */
-    private static final Set<String> REFUSALS = Set.of("LINK_DELAY_INACCURATE", "LINK_EMULATOR_LIMITED");
-
     private static final Pattern ESTIMATE = Pattern.compile("forks?, about (?:(\\d+) min)? ?(?:(\\d+) s)?;");
 
     static CommandResult of(Path directory, String commandLine) throws IOException, InterruptedException {
@@ -93,7 +89,7 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
     /** Returns a metric of the only row, which must be valid or refused. */
     double value(String metric) {
         findings().filter(Finding::invalidates).forEach(finding -> {
-            assertThat(finding.kind().name()).as(finding.text()).isIn(REFUSALS);
+            assertThat(finding.kind()).as(finding.text()).isEqualTo(FindingKind.LINK_EMULATOR_LIMITED);
             refuse(finding.text());
         });
         return table.path("records")
