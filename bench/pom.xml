@@ -192,10 +192,15 @@
       <resource>
         <directory>studies/scale/src/main/resources</directory>
       </resource>
-      <resource>
-        <directory>validation/src/main/resources</directory>
-      </resource>
     </resources>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>validation/src/test/resources</directory>
+      </testResource>
+    </testResources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -212,8 +217,6 @@
                 <source>studies/consensus/src/main/java</source>
                 <source>studies/payload/src/main/java</source>
                 <source>studies/scale/src/main/java</source>
-                <source>studies/balancing/src/validation/java</source>
-                <source>validation/src/main/java</source>
                 <source>${project.build.directory}/generated-sources/sbe</source>
               </sources>
             </configuration>

@@ -16,7 +16,6 @@ perSuite:
     transports: *transports
     sizes: 32
     jmh: -r 2s -p sends=batched # host stalls affect mean throughput more than median latency
-  baseline: {sizes: 32, rounds: 4}
   security:
     rounds: 4
     warmup: 4s # most of the JDK's TLS code is not yet compiled after one second

@@ -14,4 +14,3 @@ perSuite:
     transports: *transports
     sizes: *sizes
     jmh: -p sends=each,batched
-  baseline: {sizes: *sizes}

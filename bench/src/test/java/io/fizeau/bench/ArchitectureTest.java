@@ -74,12 +74,7 @@ class ArchitectureTest {
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("/core/tck/"))
             .withImportOption(location -> !location.contains("/jmh_generated/"))
-            .importPackages(
-                    "io.fizeau.core",
-                    "io.fizeau.transports",
-                    "io.fizeau.bench",
-                    "io.fizeau.studies",
-                    "io.fizeau.validation");
+            .importPackages("io.fizeau.core", "io.fizeau.transports", "io.fizeau.bench", "io.fizeau.studies");
 
     private static final JavaClasses RESULTS = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -214,17 +209,6 @@ class ArchitectureTest {
         slices().matching("io.fizeau.studies.(*)..")
                 .should()
                 .notDependOnEachOther()
-                .check(CLASSES);
-    }
-
-    @Test
-    void shouldLetOnlyTheKnownAnswersOfAStudyDependOnTheValidation() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage("io.fizeau..validation..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.fizeau..validation..")
                 .check(CLASSES);
     }
 

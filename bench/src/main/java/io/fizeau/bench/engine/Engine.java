@@ -10,11 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.openjdk.jmh.results.RunResult;
 
 /**
  * Runs a schedule, round by round. A failure affects only its own fork, and each result is written as soon as its fork or slice
@@ -75,10 +73,8 @@ public final class Engine {
      * Runs all rounds. Stops early if the run is interrupted or a file cannot be written.
      *
      * @param sequentialStop adds rounds for the rows that have no verdict yet; empty to run exactly the scheduled rounds.
-     * @param onResult receives each successful fork's complete result, on the calling thread.
      */
-    public RunOutcome run(
-            final Optional<SequentialStop> sequentialStop, final BiConsumer<PlannedRow, RunResult> onResult) {
+    public RunOutcome run(final Optional<SequentialStop> sequentialStop) {
         final Predicate<PlannedRow> isNeeded = row -> !isAbandoned(row)
                 && sequentialStop.map(stop -> stop.needsMoreRounds(row)).orElse(true);
         int rounds = schedule.rounds();
@@ -86,7 +82,7 @@ public final class Engine {
         Duration recordedTime = Duration.ZERO;
         sequentialStop.ifPresent(stop -> writer.onStoppingStatus(stop.status(), schedule.rounds()));
         for (int round = 0; round < rounds && !isStopped() && !areAllAbandoned(); round++) {
-            recordedTime = recordedTime.plus(runRound(round, isNeeded, onResult));
+            recordedTime = recordedTime.plus(runRound(round, isNeeded));
             if (sequentialStop.isPresent() && !isStopped()) {
                 final SequentialStop stop = sequentialStop.get();
                 final List<String> estimates =
@@ -119,8 +115,7 @@ public final class Engine {
     }
 
     /** Returns the time spent on the recorded forks, which excludes the time for which the run was suspended. */
-    private Duration runRound(
-            final int round, final Predicate<PlannedRow> isNeeded, final BiConsumer<PlannedRow, RunResult> onResult) {
+    private Duration runRound(final int round, final Predicate<PlannedRow> isNeeded) {
         final int firstIndex = writer.forkCount();
         Duration elapsedTime = Duration.ZERO;
         for (final List<PlannedRow> scenario : schedule.executionOrder(round)) {
@@ -135,9 +130,6 @@ public final class Engine {
                 }
                 writer.add(row, round, orderInRound, outcome);
                 recordOutcome(row, outcome);
-                if (outcome.result() != null) {
-                    onResult.accept(row, outcome.result());
-                }
             });
             if (isStopped()) {
                 return elapsedTime;

@@ -19,8 +19,8 @@ import org.openjdk.jmh.annotations.State;
 /**
  * Measures the round-trip time with one message in flight.
  *
- * <p>As a closed loop, it suffers from coordinated omission and does not show latency under load. Its baselines are the
- * corresponding loops in {@link BaselineBenchmark}; {@code inproc} shows the overhead of the harness itself.
+ * <p>As a closed loop, it suffers from coordinated omission and does not show latency under load. {@code inproc}
+ * shows the overhead of the harness itself.
  */
 @State(Scope.Thread)
 public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {

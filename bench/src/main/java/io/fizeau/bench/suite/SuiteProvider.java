@@ -16,7 +16,7 @@ public interface SuiteProvider {
 
     /**
      * Returns what each suite measures, by label, in at most 85 characters. {@code java -jar benchmarks.jar -l} lists
-     * only the suites that have a summary, so a suite that measures the harness itself has none.
+     * only the suites that have a summary.
      */
     default Map<String, String> summaries() {
         return Map.of();

@@ -18,8 +18,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 /**
  * Measures the maximum one-way throughput.
  *
- * <p>The server counts messages and reports them through cumulative credits, so lost messages do not count. The
- * baselines are the one-way loops in {@link BaselineBenchmark}.
+ * <p>The server counts messages and reports them through cumulative credits, so lost messages do not count.
  */
 @State(Scope.Thread)
 public class ThroughputBenchmark extends TrialBenchmark<ThroughputTrial> {

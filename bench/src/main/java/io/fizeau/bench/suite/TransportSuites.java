@@ -172,10 +172,6 @@ public final class TransportSuites implements SuiteProvider {
                 BATCHED,
                 OPEN_LOOP,
                 ONE_WAY,
-                handWritten("clockCost", "Clock cost", Metrics.TIME),
-                handWritten("closed", "Hand-written round trip", Metrics.P50, Metrics.P99),
-                handWritten("closedBatch", "Hand-written batched round trips", Metrics.TIME),
-                handWritten("oneWay", "Hand-written throughput", Metrics.THROUGHPUT),
                 RECOVERY,
                 randomLoss("LossRecoveryBenchmark.offered", "Random loss, open loop", LoadModel.OPEN),
                 randomLoss("LossRecoveryBenchmark.closed", "Random loss, closed loop", LoadModel.CLOSED),
@@ -197,13 +193,6 @@ public final class TransportSuites implements SuiteProvider {
         return new IterationTimes(link.rampUpTime(), link.loadedRoundTrip().multipliedBy(MEASURED_ROUND_TRIPS))
                 .atLeast(new IterationTimes(Duration.ZERO, Collections.min(List.of(epochTime, MAX_EPOCH_TIME))))
                 .atLeast(new IterationTimes(operationTime, operationTime));
-    }
-
-    private static Suite handWritten(final String method, final String title, final Metric... primary) {
-        return new Suite(SuiteDescriptor.builder("baseline", "BaselineBenchmark." + method, title)
-                .compares("loop")
-                .primary(primary)
-                .build());
     }
 
     private static Suite randomLoss(final String benchmark, final String title, final LoadModel loadModel) {

@@ -358,6 +358,6 @@ class EngineTest {
                                 new PrintStream(output, true, StandardCharsets.UTF_8), schedule, () -> forks.nowNs),
                         isInterrupted,
                         availableBytes)
-                .run(stop, (row, result) -> {});
+                .run(stop);
     }
 }

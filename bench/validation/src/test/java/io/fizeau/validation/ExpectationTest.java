@@ -9,28 +9,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExpectationTest {
     @ParameterizedTest
     @CsvSource({"76.9, FAILED", "77, OK", "80, OK", "83, OK", "83.1, FAILED", "NaN, FAILED", "Infinity, FAILED"})
-    void shouldApplyAbsoluteTolerance(final double measured, final SelfTestVerdict verdict) {
-        final SelfTestOutcome outcome = Expectation.within(80, 3, "ms").evaluate("stall", "open p90", measured, "");
+    void shouldApplyAbsoluteTolerance(final double measured, final KnownAnswerVerdict verdict) {
+        final KnownAnswerOutcome outcome = Expectation.within(80, 3, "ms").evaluate("open p90", measured, "");
         assertThat(outcome.verdict()).isEqualTo(verdict);
-        assertThat(outcome.expected()).isEqualTo("80 ms");
-        assertThat(outcome.tolerance()).isEqualTo("+-3 ms");
+        assertThat(outcome.text()).endsWith("expected 80 ms +-3 ms");
     }
 
     @ParameterizedTest
     @CsvSource({"1.42, FAILED", "1.43, OK", "1.57, OK", "1.58, FAILED"})
-    void shouldApplyRelativeTolerance(final double measured, final SelfTestVerdict verdict) {
-        final SelfTestOutcome outcome = Expectation.withinPercent(1.5, 5, "ms").evaluate("e", "mean", measured, "");
+    void shouldApplyRelativeTolerance(final double measured, final KnownAnswerVerdict verdict) {
+        final KnownAnswerOutcome outcome =
+                Expectation.withinPercent(1.5, 5, "ms").evaluate("mean", measured, "");
         assertThat(outcome.verdict()).isEqualTo(verdict);
-        assertThat(outcome.tolerance()).isEqualTo("+-5 %");
+        assertThat(outcome.text()).endsWith("+-5 %");
     }
 
     @ParameterizedTest
     @CsvSource({"1.93, FAILED", "1.95, OK", "2.05, OK", "2.12, OK", "2.15, FAILED"})
-    void shouldApplyRelativeToleranceToBothBounds(final double measured, final SelfTestVerdict verdict) {
-        final SelfTestOutcome outcome =
-                Expectation.betweenWithinPercent(2.0, 2.08, 3, "ms").evaluate("e", "mean", measured, "");
+    void shouldApplyRelativeToleranceToBothBounds(final double measured, final KnownAnswerVerdict verdict) {
+        final KnownAnswerOutcome outcome =
+                Expectation.betweenWithinPercent(2.0, 2.08, 3, "ms").evaluate("mean", measured, "");
         assertThat(outcome.verdict()).isEqualTo(verdict);
-        assertThat(outcome.expected()).isEqualTo("2 to 2.08 ms");
+        assertThat(outcome.text()).contains("2 to 2.08 ms");
     }
 
     @Test

@@ -1,30 +1,26 @@
 package io.fizeau.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.protocol.ServiceTime;
-import io.fizeau.core.error.TransportException;
-import java.util.List;
-import java.util.ServiceLoader;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the expected values of the self-tests, without measuring. */
+/** Tests the expected values of the known-answer tests, without measuring. */
 @Tag("ci")
 class ExpectedValuesTest {
     private static final double NS_PER_MS = 1e6;
 
     @Test
     void shouldPredictOpenLoopPercentilesOfStallingServer() {
-        assertThat(StallingServerSelfTest.expectedMs(90)).isCloseTo(80, within(1e-6));
-        assertThat(StallingServerSelfTest.expectedMs(99)).isCloseTo(188, within(1e-6));
-        assertThat(StallingServerSelfTest.expectedMs(99.9)).isCloseTo(198.8, within(1e-6));
-        assertThat(StallingServerSelfTest.expectedMs(50)).isZero();
+        assertThat(StallingServerIT.expectedMs(90)).isCloseTo(80, within(1e-6));
+        assertThat(StallingServerIT.expectedMs(99)).isCloseTo(188, within(1e-6));
+        assertThat(StallingServerIT.expectedMs(99.9)).isCloseTo(198.8, within(1e-6));
+        assertThat(StallingServerIT.expectedMs(50)).isZero();
     }
 
     @Test
@@ -39,29 +35,14 @@ class ExpectedValuesTest {
 
     @Test
     void shouldAddOverheadToServiceTime() {
-        final PoissonQueueSelfTest.LindleyModel model = new PoissonQueueSelfTest.LindleyModel(
-                Arrivals.parse("constant", 1, 1), ServiceTime.parse("constant:1ms"), 1);
+        final PoissonQueueIT.LindleyModel model =
+                new PoissonQueueIT.LindleyModel(Arrivals.parse("constant", 1, 1), ServiceTime.parse("constant:1ms"), 1);
         assertThat(model.replay(10, 0).maxNs()).isCloseTo(1_000_000, within(1_000L));
         assertThat(model.replay(10, 500_000).maxNs()).isCloseTo(1_500_000, within(1_500L));
     }
 
-    @Test
-    void shouldFindSelfTestsByName() {
-        assertThat(SelfTests.named(List.of("window", "clock")))
-                .extracting(SelfTest::name)
-                .containsExactly("clock", "window");
-        assertThat(SelfTests.named(List.of()))
-                .hasSize(18 + (int) ServiceLoader.load(SelfTest.class).stream().count())
-                .extracting(SelfTest::name)
-                .doesNotHaveDuplicates();
-        assertThatThrownBy(() -> SelfTests.named(List.of("nope")))
-                .isInstanceOf(TransportException.class)
-                .hasMessageContaining("--only nope")
-                .hasMessageContaining("poisson-exponential");
-    }
-
     private static LatencyDistribution replay(final String service, final int messages) {
-        return new PoissonQueueSelfTest.LindleyModel(Arrivals.parse("poisson", 500, 42), ServiceTime.parse(service), 3)
+        return new PoissonQueueIT.LindleyModel(Arrivals.parse("poisson", 500, 42), ServiceTime.parse(service), 3)
                 .replay(messages, 0);
     }
 }

@@ -21,9 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 @Tag("release")
 class SockperfIT {
-    private final SockperfCrossCheck check =
-            new SockperfCrossCheck("no-such-sockperf", SockperfProtocol.TCP, "tcp-nio");
-
     @Test
     void shouldMeasureAndLeaveNoProcess(@TempDir final Path directory) throws IOException {
         final Optional<Path> installed = SystemCommand.find("sockperf");
@@ -47,22 +44,16 @@ class SockperfIT {
     }
 
     @Test
-    @SuppressWarnings("NullAway") // a skipped self-test must not use the runner
-    void shouldBeSkippedIfSockperfIsMissing() {
-        assertThat(check.run(null)).extracting(SelfTestOutcome::verdict).containsExactly(SelfTestVerdict.SKIPPED);
-    }
-
-    @Test
     void shouldTolerateAnOutlierButNotAFactorOfTwo() {
-        assertThat(check.evaluate("p50", new double[] {8, 16, 16}, new double[] {8, 8, 15})
+        assertThat(SockperfCrossCheckIT.evaluate("p50", new double[] {8, 16, 16}, new double[] {8, 8, 15})
                         .verdict())
-                .isEqualTo(SelfTestVerdict.OK);
-        assertThat(check.evaluate("p50", new double[] {8, 16, 16}, new double[] {7, 8, 9})
+                .isEqualTo(KnownAnswerVerdict.OK);
+        assertThat(SockperfCrossCheckIT.evaluate("p50", new double[] {8, 16, 16}, new double[] {7, 8, 9})
                         .verdict())
-                .isEqualTo(SelfTestVerdict.FAILED);
-        assertThat(check.evaluate("p50", new double[] {8, 16, 16}, new double[] {4, 8, 15})
+                .isEqualTo(KnownAnswerVerdict.FAILED);
+        assertThat(SockperfCrossCheckIT.evaluate("p50", new double[] {8, 16, 16}, new double[] {4, 8, 15})
                         .verdict())
-                .isEqualTo(SelfTestVerdict.HOST_TOO_NOISY);
+                .isEqualTo(KnownAnswerVerdict.HOST_TOO_NOISY);
     }
 
     @Test

@@ -36,14 +36,6 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** The property with the path of the values of the request headers. */
     public static final String SECRETS_PROPERTY = "fizeau.secrets";
 
-    /** The property that replaces each hand-written loop of {@code BaselineBenchmark} by its transport. */
-    public static final String THROUGH_SPI_PROPERTY = "fizeau.throughSpi";
-
-    /** Returns whether {@value #THROUGH_SPI_PROPERTY} is true. */
-    public static boolean isThroughSpi() {
-        return Boolean.getBoolean(THROUGH_SPI_PROPERTY);
-    }
-
     /** Reads the properties of this JVM. */
     public static BenchProperties read() {
         return new BenchProperties(

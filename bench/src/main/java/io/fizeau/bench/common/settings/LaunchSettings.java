@@ -1,6 +1,5 @@
 package io.fizeau.bench.common.settings;
 
-import java.io.PrintStream;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -38,11 +37,6 @@ public record LaunchSettings(Path home, Path workDirectory, Terminal terminal, L
                         Boolean.getBoolean("fizeau.terminal"),
                         Integer.getInteger("fizeau.columns", DEFAULT_COLUMNS)),
                 List.of(arguments));
-    }
-
-    /** Returns a copy whose output goes to a stream that is not interactive. */
-    public LaunchSettings printingTo(final PrintStream out) {
-        return new LaunchSettings(home, workDirectory, new Terminal(out, false, terminal.columns()), commandLine);
     }
 
     /** Returns the default parent directory of run folders. It may not exist yet. */

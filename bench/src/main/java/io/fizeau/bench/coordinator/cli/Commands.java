@@ -32,7 +32,7 @@ final class Commands {
                     new CommandEntry("check", "run the conformance tests (TCK) on a transport", CheckCommand::new),
                     new CommandEntry("new", "create a Maven project for your transport or layer", NewCommand::new),
                     new CommandEntry(
-                            "doctor", "check this machine; --self-test validates the harness", DoctorCommand::create),
+                            "doctor", "check whether this machine is suitable for measurements", DoctorCommand::create),
                     new CommandEntry(
                             "help", "the options of a command; --completion for bash and zsh", HelpCommand::new)));
 

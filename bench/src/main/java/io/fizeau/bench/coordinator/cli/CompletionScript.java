@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.bench.coordinator.doctor.SelfTestProvider;
 import io.fizeau.bench.coordinator.experiment.Presets;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.Transports;
@@ -60,8 +59,6 @@ final class CompletionScript {
                 Suites.labels(any -> true),
                 "--preset",
                 Presets.BUILT_IN,
-                "--only",
-                SelfTestProvider.installed().map(SelfTestProvider::names).orElse(List.of()),
                 "--transports",
                 transports,
                 "--transport",

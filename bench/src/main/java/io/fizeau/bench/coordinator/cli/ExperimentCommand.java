@@ -35,7 +35,6 @@ import picocli.CommandLine.Spec;
  */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 final class ExperimentCommand implements Callable<Integer> {
-    static final String WAIT_DESCRIPTION = "wait until no other measurement runs on this machine";
 
     private final LaunchSettings settings;
     private final ExperimentKind kind;
@@ -61,7 +60,7 @@ final class ExperimentCommand implements Callable<Integer> {
             description = "validate the experiment and print the plan and its estimated duration, without measuring")
     private boolean isDryRun;
 
-    @Option(names = "--wait", order = 1, description = WAIT_DESCRIPTION)
+    @Option(names = "--wait", order = 1, description = "wait until no other measurement runs on this machine")
     private boolean shouldWait;
 
     // The hidden options are the DispatchSettings.

@@ -110,7 +110,6 @@ public final class Pipeline {
                     if (experiment.get(WHY) && outcome.isComplete() && !tryRemedies(plan, source, folder, shutdown)) {
                         outcome = new RunOutcome(false, "", outcome.failedForks());
                     }
-                    listener.onEnd(folder, outcome);
                     return RunReports.report(context.out(), folder.path(), outcome);
                 }
             });
@@ -138,7 +137,7 @@ public final class Pipeline {
             } else {
                 final var launchers = testbed.launchers(folder, progress);
                 outcome = new Engine(plan.schedule(), launchers, recorder, progress, shutdown::isRequested)
-                        .run(plan.newSequentialStop(), listener::onResult);
+                        .run(plan.newSequentialStop());
             }
             if (plan.experiment().get(FLAMEGRAPH) && outcome.isComplete()) {
                 outcome = new ProfileRunner(plan.schedule(), testbed.profiler(folder))

@@ -22,11 +22,6 @@ public record RunContext(
         DispatchSettings dispatch) {
     private static final int LOG_INTERVAL_SECONDS = 30;
 
-    /** Creates the context of a run that measures now, and was not dispatched. */
-    public RunContext(final LaunchSettings settings, final Path outputDirectory) {
-        this(settings, outputDirectory, false, false, DispatchSettings.NONE);
-    }
-
     /** Returns the destination of user-facing output. */
     public PrintStream out() {
         return settings.terminal().out();

@@ -121,9 +121,7 @@ class BadInputTest {
                 "check nope                                           | tcp-nio",
                 "check tcp-nio?mtu=1                                  | mtu",
                 "check tcp-nio+nope                                   | nope",
-                "doctor --only clock                                  | --only requires --self-test",
                 "doctor now                                           | now",
-                "doctor --self-test --format xml                      | xml",
                 "lits                                                 | list",
             })
     void shouldRejectWithOneLineError(String arguments, String expectedText) {

@@ -36,7 +36,7 @@ class CompletionScriptIT {
             value = {
                 "swe                               | sweep",
                 "help doc                          | help doctor",
-                "doctor --self                     | doctor --self-test",
+                "doctor --hos                      | doctor --hosts",
                 "run --rounds 2 --transp           | run --rounds 2 --transports",
                 "run --suites roundt               | run --suites roundtrip",
                 "run --transports tcp-nio,aeron-i  | run --transports tcp-nio,aeron-ipc",

@@ -13,6 +13,7 @@ import io.fizeau.bench.coordinator.experiment.YamlFile;
 import io.fizeau.bench.coordinator.plan.Planner;
 import io.fizeau.bench.coordinator.plan.Plans;
 import io.fizeau.bench.coordinator.runner.SuiteSource;
+import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.coordinator.source.RunContext;
 import java.io.File;
 import java.io.IOException;
@@ -224,7 +225,10 @@ class ExperimentFileTest {
                         .toList());
         Experiment experiment = ExperimentYaml.read(YamlFile.of(Path.of(words.get(1))), Experiment.ofSuites(), Set.of())
                 .overriddenBy(overrides);
-        SuiteSource source = new SuiteSource(experiment, Plans.HOST, new RunContext(LaunchSettings.fromSystem(), home));
+        SuiteSource source = new SuiteSource(
+                experiment,
+                Plans.HOST,
+                new RunContext(LaunchSettings.fromSystem(), home, false, false, DispatchSettings.NONE));
         String stored = ExperimentYaml.write(
                 source.repeatable(Planner.plan(source.experiment(), source.catalog(), Plans.HOST)));
         String plan = DryRun.of(home, words).plan();

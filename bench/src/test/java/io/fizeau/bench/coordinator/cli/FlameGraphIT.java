@@ -73,7 +73,7 @@ class FlameGraphIT {
             delimiter = '|',
             value = {
                 "run --flamegraph --transports tcp-nio --server 127.0.0.1:4000 | use --hosts",
-                "run --flamegraph --suites roundtrip,baseline | does not apply to suite baseline",
+                "run --flamegraph --suites roundtrip,balancing | does not apply to suite balancing",
                 "run --flamegraph --transports tcp-nio -- -prof gc | cannot be combined with JMH's -prof",
                 "sweep --flamegraph | --flamegraph"
             })

@@ -79,7 +79,7 @@ class GeneratedReferenceTest {
         assertCommitted("options.md", page);
     }
 
-    /** Excludes the providers of tests and self-tests. */
+    /** Excludes the providers of tests. */
     private static boolean isShipped(Object provider) {
         return provider.getClass().getName().startsWith("io.fizeau.transports.");
     }

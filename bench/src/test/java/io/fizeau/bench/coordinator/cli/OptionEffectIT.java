@@ -134,12 +134,11 @@ class OptionEffectIT {
                     "blackout",
                     "balancing",
                     "caching",
-                    "compression",
-                    "baseline"),
+                    "compression"),
             "impair",
-            Set.of("competing", "balancing", "caching", "compression", "baseline"), // competing needs a rate
+            Set.of("competing", "balancing", "caching", "compression"), // competing needs a rate
             "hosts",
-            Set.of("recovery", "competing", "blackout", "compression", "baseline"));
+            Set.of("recovery", "competing", "blackout", "compression"));
 
     /** The other options without which an option is rejected. */
     private static final Map<String, Map<String, String>> PREREQUISITES = Map.of(
@@ -343,12 +342,12 @@ class OptionEffectIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--suites roundtrip,baseline --server thread | --server thread does not apply to suite baseline",
+                "--suites roundtrip,caching --server thread | --server thread does not apply to suite caching",
                 "--suites losses --hosts localhost,b -- -p congestion=reno | -p congestion=reno has no effect",
                 "--suites losses --transports aeron-udp -- -p rtoMin=5ms | -p rtoMin=5ms has no effect",
                 "--hosts localhost,b --server thread | cannot be combined with --hosts",
-                "--suites baseline --hosts localhost,b | runs on one host",
-                "--suites baseline --transports tcp-nio | --transports does not apply",
+                "--suites specs --hosts localhost,b | runs on one host",
+                "--suites BaselineBenchmark.clockCost --transports tcp-nio | --transports does not apply",
                 "--transports tcp-nio,shm --hosts localhost,b | shm cannot be measured",
                 "--suites security --transports tcp-nio | overhead of TLS or a layer",
                 "--transports tcp-nio,uds --baseline shm | select one of tcp-nio, uds",

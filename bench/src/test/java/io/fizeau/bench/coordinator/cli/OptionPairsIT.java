@@ -188,7 +188,7 @@ class OptionPairsIT {
                 .filter(combination.get(2)::contains)
                 .findFirst()
                 .orElse("Serial");
-        boolean hasServer = params.has("transport") || params.has("loop");
+        boolean hasServer = params.has("transport");
         for (String side : hasServer ? List.of("client", "server") : List.<String>of()) {
             assertThat(notes.path(side + "Jvm").asText())
                     .as(fork.toString())

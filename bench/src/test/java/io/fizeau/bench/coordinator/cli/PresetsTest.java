@@ -118,7 +118,7 @@ class PresetsTest {
                 .isLessThan(Duration.ofMinutes(45));
     }
 
-    /** The self-test of the warm-up and the forks of a sweep rely on this. */
+    /** The test of the warm-up's length and the forks of a sweep rely on this. */
     @Test
     void shouldWarmUpLikeAForkWithoutAPreset() {
         SuitePlan plan = plan(

@@ -45,7 +45,7 @@ class WorkloadOptionsTest {
                 "run --spread | no effect without --replay",
                 "run --replay HOME/small.csv --spread | have different times",
                 "run --sizes 200/4k --suites roundtrip,throughput | does not apply to suite throughput",
-                "run --payload HOME/samples --suites baseline | --payload does not apply to suite baseline",
+                "run --payload HOME/samples --suites balancing | --payload does not apply to suite balancing",
                 "run --payload HOME/samples | hold only the header",
                 "run --payload HOME/samples --sizes 200/8k | would inflate the compression ratio",
                 "run --payload HOME/samples --sizes 64 --transports tcp-nio+lz4+batch?bytes=8192 | holds up to 8192",

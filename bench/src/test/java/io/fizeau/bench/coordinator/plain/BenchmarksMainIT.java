@@ -67,13 +67,13 @@ class BenchmarksMainIT {
     }
 
     @Test
-    void shouldListOnlyTheParametersOfBenchmarksForUsers() throws IOException, InterruptedException {
+    void shouldListOnlyTheParametersOfBenchmarksThatNeedNoLink() throws IOException, InterruptedException {
         try (FizeauProcess jar = start("-lp")) {
             assertThat(jar.exitStatus()).as(jar::err).isZero();
 
             assertThat(jar.out())
                     .contains("RoundTripBenchmark.closed", "param \"transport\"")
-                    .doesNotContain("BaselineBenchmark", "RecordingBenchmark");
+                    .doesNotContain("BlackoutBenchmark");
         }
     }
 

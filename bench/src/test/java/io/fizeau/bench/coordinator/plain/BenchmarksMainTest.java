@@ -3,7 +3,8 @@ package io.fizeau.bench.coordinator.plain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.BuiltInSuites;
+import io.fizeau.bench.suite.Suite;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -40,15 +41,17 @@ class BenchmarksMainTest {
     }
 
     @Test
-    void shouldListEverySuiteExceptTheHandWrittenBaselines() throws IOException {
-        List<String> unlisted = List.of("baseline", "specs"); // the second is a fixture of the tests
+    void shouldListEverySuite() throws IOException {
         assertThat(execute("-l")).isZero();
 
         assertThat(out.toString(UTF_8)
                         .lines()
                         .filter(line -> line.startsWith("  "))
                         .map(line -> line.strip().split(" +", 2)[0]))
-                .containsExactlyInAnyOrderElementsOf(Suites.labels(suite -> !unlisted.contains(suite.label())));
+                .containsExactlyInAnyOrderElementsOf(BuiltInSuites.all().stream()
+                        .map(Suite::label)
+                        .distinct()
+                        .toList());
         assertThat(SuiteListing.labelsWithoutLink()).contains("roundtrip").doesNotContain("recovery");
     }
 
@@ -78,7 +81,7 @@ class BenchmarksMainTest {
                 "RoundTrip                    | RoundTripBenchmark.closed",
                 "RoundTripBenchmark           | RoundTripBenchmark.closed RoundTripBenchmark.closedBatch",
                 "RoundTripBenchmark -e batch  | RoundTripBenchmark.closed",
-                "security -e oneWay clockCost | SecurityBenchmark.closed BaselineBenchmark.clockCost"
+                "security -e oneWay OpenLoopB | SecurityBenchmark.closed OpenLoopBenchmark.offered"
             })
     void shouldMakeJmhSelectSuitesAndRegularExpressions(String arguments, String benchmarks)
             throws CommandLineOptionException {

@@ -36,13 +36,14 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
-import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.diagnosis.Counter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +65,6 @@ class PipelineIT {
     private final FakeForks forks = new FakeForks();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final List<Plan> plans = new ArrayList<>();
-    private final List<Path> folders = new ArrayList<>();
 
     @TempDir
     Path home;
@@ -143,9 +144,17 @@ class PipelineIT {
     }
 
     private void assertRepeatable(Experiment blank) {
-        assertThat(folders.get(0).resolve("report.html")).isNotEmptyFile();
+        Path folder;
+        try (Stream<Path> files = Files.list(home)) {
+            folder = files.filter(file -> Files.exists(file.resolve(RunFolder.EXPERIMENT_FILE)))
+                    .findFirst()
+                    .orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        assertThat(folder.resolve("report.html")).isNotEmptyFile();
         Experiment stored =
-                ExperimentYaml.read(YamlFile.of(folders.get(0).resolve(RunFolder.EXPERIMENT_FILE)), blank, Set.of());
+                ExperimentYaml.read(YamlFile.of(folder.resolve(RunFolder.EXPERIMENT_FILE)), blank, Set.of());
 
         assertThat(pipeline(true).run(stored)).isZero();
 
@@ -179,11 +188,6 @@ class PipelineIT {
             public ProgressListener onStart(Plan plan, List<PreparedVariant> variants) {
                 plans.add(plan);
                 return new SweepProgress(terminal.onStandardError());
-            }
-
-            @Override
-            public void onEnd(RunFolder folder, RunOutcome outcome) {
-                folders.add(folder.path());
             }
         };
         return new Pipeline(context, listener, source -> new WithFakeForks(source, forks));
