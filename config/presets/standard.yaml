@@ -6,7 +6,7 @@ timeLimit: 1h
 
 perSuite:
   roundtrip:
-    transports: &transports [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc, uds, shm]
+    transports: &transports [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc, uds]
   batch: {transports: *transports}
   openloop: {transports: *transports}
   throughput:

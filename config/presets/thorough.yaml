@@ -6,7 +6,7 @@ timeLimit: 8h
 
 perSuite:
   roundtrip: &latency
-    transports: &transports [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc, uds, shm]
+    transports: &transports [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc, uds]
     sizes: &sizes [32, 256, 1024]
   batch: *latency
   openloop: *latency

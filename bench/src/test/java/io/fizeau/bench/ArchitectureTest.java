@@ -102,7 +102,6 @@ class ArchitectureTest {
                         "ScratchDirectory",
                         "OwnedFiles",
                         "TckCache",
-                        "ListenerDirectory",
                         "PackedRun",
                         "PartFiles",
                         "Revision",

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Costs that an adapter must not add to its transport. */
 @Timeout(120)
@@ -27,7 +27,7 @@ class TransportOverheadIT {
     private static final int MESSAGES = 100;
     private static final Path SMAPS = Path.of("/proc/self/smaps");
     private static final Pattern LOG_MAPPING =
-            Pattern.compile("(?m)^(.*(?:\\.logbuffer|/memfd:).*)\\nSize: +(\\d+) kB\\n(?:.*\\n)*?Rss: +(\\d+) kB");
+            Pattern.compile("(?m)^(.*\\.logbuffer.*)\\nSize: +(\\d+) kB\\n(?:.*\\n)*?Rss: +(\\d+) kB");
 
     @ParameterizedTest
     @MethodSource("io.fizeau.bench.suite.SuitesIT#transports")
@@ -42,12 +42,11 @@ class TransportOverheadIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"aeron-ipc", "shm"})
-    void shouldPreTouchMappedLogs(final String transport) throws IOException {
+    @Test
+    void shouldPreTouchMappedLogs() throws IOException {
         assumeTrue(Files.exists(SMAPS), "needs " + SMAPS);
         final String before = Files.readString(SMAPS);
-        try (ClosedLoopTrial trial = open(transport)) {
+        try (ClosedLoopTrial trial = open("aeron-ipc")) {
             trial.loop().verify(1);
 
             final List<MatchResult> mappings = LOG_MAPPING

@@ -1,33 +1,50 @@
 package io.fizeau.transports.inproc;
 
+import io.fizeau.core.connection.BaseConnection;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.loop.PolledConnection;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 
 /** One side of an in-process connection. */
-final class InprocConnection extends PolledConnection {
+final class InprocConnection extends BaseConnection {
     private static final int MESSAGE_TYPE = 1;
 
     private final InprocNode node;
     private final InprocLink link;
     private final boolean isServer;
+    private final ConnectionHandler handler;
+    private final boolean usesInternalThread;
     private final OneToOneRingBuffer inbound;
     private final OneToOneRingBuffer outbound;
     private final ControlledMessageHandler onMessage = this::onMessage;
     private boolean isDelivering; // confined to the delivering thread
 
+    /** Whether the handler asked for redelivery of the current message. Polling thread only. */
+    private boolean isRetrying;
+
+    /** Whether a send was rejected because the peer has disconnected. Written by the sending thread. */
+    private volatile boolean isSendRejected;
+
     InprocConnection(
             final InprocNode node, final InprocLink link, final boolean isServer, final ConnectionHandler handler) {
-        super(link.address, node, handler, isServer);
+        super(
+                link.address,
+                node.threadingMode(),
+                node.maxMessageBytes(),
+                handler,
+                node.context().errors(),
+                isServer);
         this.node = node;
         this.link = link;
         this.isServer = isServer;
+        this.handler = handler;
+        this.usesInternalThread = node.threadingMode() == ThreadingMode.INTERNAL;
         this.inbound = link.inbound(isServer);
         this.outbound = link.outbound(isServer);
     }
@@ -47,6 +64,15 @@ final class InprocConnection extends PolledConnection {
         return outbound.write(MESSAGE_TYPE, buffer, offset, length) ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
     }
 
+    @Override
+    public SendStatus flush() {
+        return switch (lifecycle.state()) { // read once: it may open concurrently
+            case CONNECTING -> SendStatus.NOT_CONNECTED;
+            case OPEN -> SendStatus.ACCEPTED;
+            case CLOSED -> SendStatus.CLOSED;
+        };
+    }
+
     /**
      * Returns {@link SendStatus#CLOSED} if the peer closed before it read all messages. Otherwise the messages in the
      * ring buffer remain available to the peer.
@@ -58,7 +84,7 @@ final class InprocConnection extends PolledConnection {
 
     @Override
     public int poll(final int limit) {
-        return lifecycle.isOpen() ? super.poll(limit) : 0;
+        return lifecycle.isOpen() && !usesInternalThread ? receive(limit) : 0;
     }
 
     /** Opens the connection. Called by the polling thread. */
@@ -71,8 +97,8 @@ final class InprocConnection extends PolledConnection {
         lifecycle.close(CloseReason.UNREACHABLE);
     }
 
-    @Override
-    protected int receive(final int limit) {
+    /** Delivers up to {@code limit} messages and returns the number consumed. Called by the polling thread. */
+    int receive(final int limit) {
         // Read the flag before the ring, so that messages sent before the peer closed are not missed.
         final boolean isPeerClosed = link.isPeerClosed(isServer);
         isRetrying = false;
@@ -87,8 +113,13 @@ final class InprocConnection extends PolledConnection {
             lifecycle.endDelivery();
         }
         // A read that stops at the wrap point returns 0, although more messages may follow at the start of the ring.
-        if (isPeerClosed && messageCount == 0 && (isRetrying || inbound.size() == 0)) {
-            onPeerDisconnected(CloseReason.PEER_CLOSED);
+        if (isPeerClosed && messageCount == 0) {
+            if (!isRetrying && inbound.size() == 0) {
+                lifecycle.close(CloseReason.PEER_CLOSED);
+            } else if (isRetrying && isSendRejected) {
+                // The handler is retrying a response that can never be sent.
+                lifecycle.close(CloseReason.PEER_LOST);
+            }
         }
         return messageCount;
     }

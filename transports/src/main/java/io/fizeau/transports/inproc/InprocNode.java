@@ -9,31 +9,43 @@ import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
+import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.loop.PolledListener;
-import io.fizeau.transports.loop.PollingNode;
+import io.fizeau.transports.loop.BaseListener;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
+import org.agrona.collections.ArrayUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node that polls the ring buffers of its connections in sequence. Any thread may close; all other methods are
  * confined to one thread.
  */
-final class InprocNode extends PollingNode {
+final class InprocNode implements Node {
     /** The address scheme. */
     static final String SCHEME = "inproc:";
 
+    private final int maxMessageBytes;
+    private final ThreadingMode threadingMode;
+    private final NodeContext context;
+
+    private final Object lock = new Object();
+    private volatile InprocConnection[] connections = {}; // writes guarded by lock
+    private volatile InprocListener[] listeners = {}; // writes guarded by lock
+    private volatile boolean isClosed; // writes guarded by lock
+    private int roundRobinIndex; // polling thread only
     private final ArrayDeque<PendingConnect> pendingConnects = new ArrayDeque<>(); // confined to the polling thread
 
     /** A client connection whose result has not been reported yet. */
     private record PendingConnect(InprocConnection connection, boolean isReachable) {}
 
     InprocNode(final int maxMessageBytes, final ThreadingMode threadingMode, final NodeContext context) {
-        super(maxMessageBytes, threadingMode, context);
+        this.maxMessageBytes = maxMessageBytes;
+        this.threadingMode = threadingMode;
+        this.context = context;
     }
 
     @Override
@@ -65,7 +77,25 @@ final class InprocNode extends PollingNode {
     }
 
     @Override
-    protected int pollPendingConnects() {
+    public int poll(final int limit) {
+        if (isClosed) {
+            return 0;
+        }
+        int workCount = pollPendingConnects();
+        for (final InprocListener listener : listeners) {
+            workCount += listener.accept();
+        }
+        final InprocConnection[] snapshot = connections;
+        final int startIndex = snapshot.length > 1 ? roundRobinIndex++ & Integer.MAX_VALUE : 0;
+        for (int i = 0; i < snapshot.length && workCount < limit; i++) {
+            // Rotate the starting point so that a small limit starves no connection.
+            workCount +=
+                    snapshot[snapshot.length == 1 ? 0 : (startIndex + i) % snapshot.length].receive(limit - workCount);
+        }
+        return workCount;
+    }
+
+    private int pollPendingConnects() {
         int count = 0;
         for (PendingConnect pendingConnect = pendingConnects.poll();
                 pendingConnect != null;
@@ -80,6 +110,85 @@ final class InprocNode extends PollingNode {
         return count;
     }
 
+    /** Registers a connection for polling. If the node is closed, closes the connection and returns false. */
+    private boolean add(final InprocConnection connection) {
+        synchronized (lock) {
+            if (!isClosed) {
+                connections = ArrayUtil.add(connections, connection);
+                return true;
+            }
+        }
+        connection.close();
+        return false;
+    }
+
+    /**
+     * Registers a listener for polling and returns it.
+     *
+     * @throws TransportException if the node is closed, after closing the listener.
+     */
+    private Listener add(final InprocListener listener) {
+        synchronized (lock) {
+            if (!isClosed) {
+                listeners = ArrayUtil.add(listeners, listener);
+                return listener;
+            }
+        }
+        listener.close();
+        throw closedException();
+    }
+
+    /** Deregisters a connection. Thread-safe. */
+    void remove(final InprocConnection connection) {
+        synchronized (lock) {
+            connections = ArrayUtil.remove(connections, connection);
+        }
+    }
+
+    /** Deregisters a listener. Thread-safe. */
+    private void remove(final InprocListener listener) {
+        synchronized (lock) {
+            listeners = ArrayUtil.remove(listeners, listener);
+        }
+    }
+
+    @Override
+    public void close() {
+        synchronized (lock) {
+            isClosed = true;
+        }
+        for (final InprocListener listener : listeners) {
+            listener.close();
+        }
+        for (final InprocConnection connection : connections) {
+            connection.close();
+        }
+    }
+
+    /** Throws if the node is closed. */
+    private void requireOpen() {
+        if (isClosed) {
+            throw closedException();
+        }
+    }
+
+    /** Returns the exception for use after close. */
+    private TransportException closedException() {
+        return TransportException.badRequest("node " + context.name() + " is closed: open a new one");
+    }
+
+    int maxMessageBytes() {
+        return maxMessageBytes;
+    }
+
+    ThreadingMode threadingMode() {
+        return threadingMode;
+    }
+
+    NodeContext context() {
+        return context;
+    }
+
     private static Channel requireInproc(final Address address) {
         if (address instanceof Channel channel && channel.uri().startsWith(SCHEME)) {
             return channel;
@@ -89,7 +198,7 @@ final class InprocNode extends PollingNode {
     }
 
     /** A listener registered in this JVM, with its accept queue. */
-    private static final class InprocListener extends PolledListener {
+    private static final class InprocListener extends BaseListener {
         private static final ConcurrentMap<Channel, InprocListener> LISTENERS = new ConcurrentHashMap<>();
 
         private final InprocNode node;
@@ -98,7 +207,7 @@ final class InprocNode extends PollingNode {
         private volatile boolean isClosed; // written by the closing thread
 
         private InprocListener(final InprocNode node, final Channel address, final ConnectionHandler handler) {
-            super(node, address, handler);
+            super(address, node.threadingMode, handler);
             this.node = node;
         }
 
@@ -143,8 +252,8 @@ final class InprocNode extends PollingNode {
             return link;
         }
 
-        @Override
-        protected int accept() {
+        /** Accepts the pending links and returns their number. Called by the polling thread. */
+        int accept() {
             int count = 0;
             for (InprocLink link = pendingLinks.poll(); link != null; link = pendingLinks.poll()) {
                 onAccepted();

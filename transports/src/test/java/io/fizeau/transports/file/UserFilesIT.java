@@ -13,7 +13,6 @@ import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.transports.host.HostAssumptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,9 +87,6 @@ class UserFilesIT {
     }
 
     private static Node open(final String spec) {
-        if (spec.equals("shm")) {
-            HostAssumptions.assumeSharedMemory();
-        }
         return Transports.installed().resolve(spec).open(NodeContext.named("files", error -> {}));
     }
 

@@ -31,10 +31,6 @@ class BuiltInDeclarationsIT {
     @ParameterizedTest
     @MethodSource("transports")
     void shouldHaveEveryTransportAvailable(final String name) {
-        if (name.equals("shm")) {
-            HostAssumptions.assumeSharedMemory();
-        }
-
         assertThat(TRANSPORTS.resolve(name).availability()).isEqualTo(Availability.available());
     }
 

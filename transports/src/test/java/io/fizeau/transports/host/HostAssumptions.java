@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -23,12 +21,6 @@ public final class HostAssumptions {
     public static void assumeRoot() {
 
         assumeTrue(succeeds("test \"$(id -u)\" = 0"), "needs root");
-    }
-
-    /** Requires Linux's shared memory. */
-    public static void assumeSharedMemory() {
-
-        assumeTrue(Files.isWritable(Path.of("/dev/shm")), "needs a writable /dev/shm");
     }
 
     /** Requires private network namespaces. */

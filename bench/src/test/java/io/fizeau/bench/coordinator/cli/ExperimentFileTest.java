@@ -100,7 +100,7 @@ class ExperimentFileTest {
                 "perSuite:;  roundtrip: {seed: 1} | :2: unknown key 'seed'",
                 "perSuite:;  roundtrip: {jmh: -jvmArgs -Xint} | :2: JMH's -jvm options apply to the whole run",
                 "perSuite:;  roundtrip: {jmh: -p sends=each} | :2: -p sends does not apply",
-                "transports: shm;perSuite:;  openloop: {transports: 'udp,tcp-noi'} | :3: unknown transport 'tcp-noi'",
+                "transports: uds;perSuite:;  openloop: {transports: 'udp,tcp-noi'} | :3: unknown transport 'tcp-noi'",
                 "suites: [roundtrip, security];transports: udp;perSuite:;  security: {transports: 'tls-nio,udp'} | :4: udp cannot be measured",
                 "hosts: localhost,b;perSuite:;  openloop: {impair: loss=1%} | :3: --impair cannot be combined with --hosts",
                 "precision: 1%;perSuite:;  openloop: {rounds: 5} | :1: --precision cannot be combined with --rounds",
@@ -313,7 +313,6 @@ class ExperimentFileTest {
                 !PLUGIN_BY_EXAMPLE.containsKey(name)
                         || Files.exists(Path.of("../transports/plugins", PLUGIN_BY_EXAMPLE.get(name), "target/plugin")),
                 "plug-ins are built in the package phase");
-        assumeTrue(!name.equals("local-transports") || Files.isWritable(Path.of("/dev/shm")), "needs /dev/shm");
         assumeTrue(!name.equals("io-uring-or-epoll") || HostRequirements.hasIoUring(), "needs io_uring");
         assumeTrue(!name.equals("old-or-new") || Files.exists(Path.of("../.git")), "needs a git checkout");
         assumeTrue(!name.equals("jdk-17-or-25") || (hasJdk("17") && hasJdk("25")), "needs JDK 17 and 25");

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.cli;
 
-import static io.fizeau.bench.HostRequirements.assumeLinux;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -209,9 +208,6 @@ class MemoryBudgetIT {
     }
 
     private static ConfiguredTransport resolve(String spec) {
-        if (spec.equals("shm")) {
-            assumeLinux("memfd_create");
-        }
         return Transports.installed().resolve(spec);
     }
 

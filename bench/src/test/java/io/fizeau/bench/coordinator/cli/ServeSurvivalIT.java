@@ -57,8 +57,8 @@ class ServeSurvivalIT {
     private static final int BOMB_PEERS = 400;
     private static final int BOMB_BYTES = 1_000_000;
     private static final String REJECTED = "exceeds what remains of the memory budget";
-    private static final List<String> SUSPENDED_SPECS = List.of(
-            "aeron-udp", "aeron-udp?threading=internal", "aeron-ipc", "arq-selective", "shm", "tcp-nio", "http1");
+    private static final List<String> SUSPENDED_SPECS =
+            List.of("aeron-udp", "aeron-udp?threading=internal", "aeron-ipc", "arq-selective", "tcp-nio", "http1");
     /** The exit status after SIGTERM. */
     private static final int SIGTERM_STATUS = 143;
 

@@ -216,7 +216,7 @@ class ClusterSuitesIT {
             value = {
                 "--suites roundtrip --transports tcp-nio+raft | needs --suites consensus or failover",
                 "--suites consensus --transports tcp-nio+raft+crc32c | must be the last layer",
-                "--suites consensus --transports shm+raft | need a network transport",
+                "--suites consensus --transports aeron-ipc+raft | need a network transport",
                 "--suites consensus --transports tcp-blocking+raft | non-blocking",
                 "--suites consensus --transports udp+raft?electionQuorum=1&commitQuorum=3 | too small for Raft",
                 "--suites consensus --transports tcp-nio+aeron-cluster | write aeron-udp+aeron-cluster",

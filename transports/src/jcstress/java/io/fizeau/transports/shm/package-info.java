@@ -1,2 +1,0 @@
-/** Stress tests of the shared memory transport. */
-package io.fizeau.transports.shm;
