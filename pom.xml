@@ -67,8 +67,6 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <async-profiler.version>4.6</async-profiler.version>
     <jna.version>5.18.1</jna.version>
-    <jetty.version>12.1.14</jetty.version>
-    <slf4j.version>2.0.17</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.22.4</jackson.version>
     <jcstress.version>0.16</jcstress.version>
@@ -151,26 +149,11 @@
         <version>${async-profiler.version}</version>
       </dependency>
 
-      <!-- The server of the HTTP transports. Jetty uses SLF4J, which warns on stderr if it has no provider. -->
-      <dependency>
-        <groupId>org.eclipse.jetty</groupId>
-        <artifactId>jetty-server</artifactId>
-        <version>${jetty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.eclipse.jetty</groupId>
-        <artifactId>jetty-alpn-java-server</artifactId>
-        <version>${jetty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.eclipse.jetty.http2</groupId>
-        <artifactId>jetty-http2-server</artifactId>
-        <version>${jetty.version}</version>
-      </dependency>
+      <!-- MicroRaft uses SLF4J, which warns on stderr if it has no provider. -->
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
-        <version>${slf4j.version}</version>
+        <version>2.0.17</version>
       </dependency>
 
       <!-- Compression. The old Maven coordinates of LZ4 relocate to these. -->
@@ -215,7 +198,7 @@
             <groupId>net.ju-n.maven.plugins</groupId>
             <artifactId>checksum-maven-plugin</artifactId>
           </exclusion>
-          <!-- Jetty depends on a newer version. -->
+          <!-- slf4j-nop depends on a newer version. -->
           <exclusion>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>

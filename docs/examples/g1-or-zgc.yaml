@@ -1,4 +1,4 @@
-# G1 or ZGC? The JDK's HTTP/2 client and Jetty allocate for each message, so the collector matters.
+# G1 or ZGC? Netty's HTTP/2 codec allocates for each message, so the collector matters.
 suites: openloop
 transports: http2
 sizes: 1024

@@ -12,8 +12,8 @@
   </parent>
 
   <artifactId>fizeau-plugin-netty</artifactId>
-  <name>Fizeau plug-in for Netty, gRPC and QUIC</name>
-  <description>The transports netty, grpc and quic. Fizeau loads them from target/plugin, in their own class loader.</description>
+  <name>Fizeau plug-in for Netty, HTTP, gRPC and QUIC</name>
+  <description>The transports netty, http, http1, http2, grpc and quic. Fizeau loads them from target/plugin, in their own class loader.</description>
 
   <properties>
     <netty.allowed>true</netty.allowed>
@@ -51,7 +51,7 @@
       <artifactId>fizeau-core</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- For KeyDirectory. -->
+    <!-- For the keys, TLS and the options of sockets and of the HTTP client. -->
     <dependency>
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-transports</artifactId>
@@ -160,6 +160,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -21,7 +21,7 @@ public final class CommonOptions {
             "idle", IdleMode.class, IdleMode.BACKOFF, "idle strategy of the transport's internal threads");
 
     /**
-     * The batch size. Datagram and HTTP transports apply it only if it is set explicitly: see
+     * The batch size. Datagram transports apply it only if it is set explicitly: see
      * {@link #requestedBatchBytes}.
      */
     public static final Option<Integer> BATCH_BYTES = Option.bytes(
@@ -29,7 +29,7 @@ public final class CommonOptions {
                     64 << 10,
                     1 << 10,
                     16 << 20,
-                    "with sends=batched, the maximum size of a batched write; if set explicitly, it also limits a datagram or HTTP request")
+                    "with sends=batched, the maximum size of a batched write; if set explicitly, it also limits a datagram")
             .relieving(Relief.SYSTEM_CALLS);
 
     /** The bandwidth-delay product of the {@link NetworkPath}. */

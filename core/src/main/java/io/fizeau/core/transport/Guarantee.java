@@ -14,7 +14,10 @@ public enum Guarantee {
     KEEPS_BOUNDARIES("boundaries"),
     /** Each side detects within {@link Guarantees#livenessNs()} that its peer has closed, died or is unreachable. */
     CONNECTED("connected"),
-    /** Full duplex: either side may send at any time, without request-response alternation. */
+    /**
+     * Full duplex: either side may send at any time. Without it, each message of the client is a request. The server may send
+     * one message while it handles a request, and any other send is back-pressured.
+     */
     DUPLEX("duplex"),
     /** A receiver that stops reading blocks or back-pressures the sender. Memory use is bounded on both sides. */
     FLOW_CONTROLLED("flow-controlled"),

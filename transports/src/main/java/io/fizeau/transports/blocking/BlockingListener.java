@@ -5,7 +5,7 @@ import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.transports.loop.BaseListener;
-import io.fizeau.transports.loop.NodeThreadFactory;
+import io.fizeau.transports.loop.NodeThreads;
 import io.fizeau.transports.socket.MessageProgress;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
@@ -108,7 +108,7 @@ final class BlockingListener extends BaseListener {
         final Thread acceptorThread = thread;
         if (acceptorThread != null) {
             // The kernel keeps the port bound while the acceptor thread is in accept().
-            NodeThreadFactory.join(acceptorThread, node.context);
+            NodeThreads.join(acceptorThread, node.context);
         }
     }
 }

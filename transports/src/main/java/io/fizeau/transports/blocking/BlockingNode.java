@@ -10,7 +10,7 @@ import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.framing.Framing;
-import io.fizeau.transports.loop.NodeThreadFactory;
+import io.fizeau.transports.loop.NodeThreads;
 import io.fizeau.transports.socket.PeerRejectedException;
 import io.fizeau.transports.socket.SocketErrors;
 import java.util.HashSet;
@@ -204,7 +204,7 @@ final class BlockingNode implements Node {
         }
         allListeners.forEach(BlockingListener::close);
         close(allConnections);
-        allThreads.forEach(thread -> NodeThreadFactory.join(thread, context));
+        allThreads.forEach(thread -> NodeThreads.join(thread, context));
     }
 
     /** Closes the connections sequentially under one deadline, because each may block on an unresponsive peer. */

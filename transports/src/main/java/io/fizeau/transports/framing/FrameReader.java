@@ -115,14 +115,6 @@ public final class FrameReader implements MessageReader {
                 : Framing.HEADER_BYTES + in.view().getInt(in.position(), ByteOrder.LITTLE_ENDIAN);
     }
 
-    /**
-     * Returns true, because a peer that has half-closed the connection still expects responses to its last messages.
-     */
-    @Override
-    public boolean supportsHalfClose() {
-        return true;
-    }
-
     @Override
     public int requiredBytes(final ReceiveBuffer in) {
         return isAwaitingPreface ? expectedPreface.length : frameBytes(in);

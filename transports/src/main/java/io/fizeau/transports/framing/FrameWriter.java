@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
  * Batches length-prefixed messages and buffers unwritten bytes. The buffer starts small and grows up to the batch size,
  * so connections with short messages use little memory. Confined to the sending thread.
  */
-public final class FrameWriter extends GrowableBuffer implements MessageWriter {
+public final class FrameWriter extends GrowableBuffer {
     private static final int INITIAL_CAPACITY_BYTES = 4 << 10;
 
     private final int batchBytes;
@@ -56,7 +56,12 @@ public final class FrameWriter extends GrowableBuffer implements MessageWriter {
         return this;
     }
 
-    @Override
+    /**
+     * Appends a message if it fits. This is the hot path of batched sends.
+     *
+     * @param length the message length in bytes, already validated by the caller.
+     * @return false if the message does not fit; nothing is appended.
+     */
     public boolean append(final DirectBuffer source, final int offset, final int length) {
         final int start = tail;
         final int bodyOffset = start + headerBytes;
@@ -78,7 +83,11 @@ public final class FrameWriter extends GrowableBuffer implements MessageWriter {
         tail += source.length;
     }
 
-    @Override
+    /**
+     * Tries to grow the buffer for a message of the given length.
+     *
+     * @return true if {@link #append} will now succeed; false if the buffered bytes must be written first.
+     */
     public boolean grow(final int length) {
         final int frameBytes = headerBytes + length;
         if (capacity - tail < frameBytes && (isEmpty() || tail + frameBytes <= batchBytes)) {
@@ -91,12 +100,15 @@ public final class FrameWriter extends GrowableBuffer implements MessageWriter {
         return capacity - tail >= frameBytes;
     }
 
-    @Override
+    /** Returns whether no bytes are buffered. */
     public boolean isEmpty() {
         return head == tail;
     }
 
-    @Override
+    /**
+     * Returns the buffered bytes, for a channel write. Call {@link #onWritten(int)} afterwards. The
+     * buffer is valid until the next call of any method.
+     */
     public ByteBuffer unwritten() {
         return bytes.limit(tail).position(head);
     }
@@ -106,12 +118,16 @@ public final class FrameWriter extends GrowableBuffer implements MessageWriter {
         return head;
     }
 
-    @Override
+    /** Returns the number of buffered bytes. */
     public int unwrittenBytes() {
         return tail - head;
     }
 
-    @Override
+    /**
+     * Consumes bytes that were written to the channel.
+     *
+     * @return true if no bytes remain.
+     */
     public boolean onWritten(final int count) {
         head += count;
         if (head == tail) {
@@ -121,7 +137,7 @@ public final class FrameWriter extends GrowableBuffer implements MessageWriter {
         return false;
     }
 
-    @Override
+    /** Discards the buffered bytes. */
     public void clear() {
         head = 0;
         tail = 0;

@@ -35,12 +35,4 @@ public interface MessageReader {
      * @param in the received bytes, which {@link #deliver} has not found malformed.
      */
     int requiredBytes(ReceiveBuffer in);
-
-    /**
-     * Returns whether a peer may still read after it has sent end of stream. If so, pending output is sent before the
-     * connection closes. The default is false.
-     */
-    default boolean supportsHalfClose() {
-        return false;
-    }
 }

@@ -5,8 +5,8 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 
 /**
- * The framing of messages on a byte stream: length-prefixed ({@link LengthPrefixFraming}), none ({@link Unframed}), or inside
- * another protocol. One instance per node; thread-safe.
+ * The framing of messages on a byte stream: length-prefixed ({@link LengthPrefixFraming}) or none ({@link Unframed}).
+ * One instance per node; thread-safe.
  */
 public interface StreamFraming {
 
@@ -20,12 +20,4 @@ public interface StreamFraming {
      */
     MessageCodec newCodec(
             Connection connection, ConnectionHandler handler, ConnectionLifecycle lifecycle, boolean isAccepted);
-
-    /**
-     * Returns the interval between calls of {@link MessageWriter#tick} on each open connection, or 0 (the default) for
-     * no ticks.
-     */
-    default long tickIntervalNs() {
-        return 0;
-    }
 }

@@ -86,11 +86,5 @@ public record Unframed(int maxMessageBytes, int batchBytes) implements StreamFra
         public int requiredBytes(final ReceiveBuffer in) {
             return 1;
         }
-
-        /** Returns true, to support peers that send a file and then half-close. */
-        @Override
-        public boolean supportsHalfClose() {
-            return true;
-        }
     }
 }

@@ -1,4 +1,4 @@
-/** Transports over HTTP/1.1 and HTTP/2, with a Jetty server and the JDK client or a minimal NIO client. */
+/** The options and the URL of the HTTP client, which the coordinator and the Netty plug-in share. */
 @NullMarked
 package io.fizeau.transports.http;
 

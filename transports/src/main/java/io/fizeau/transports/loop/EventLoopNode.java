@@ -103,11 +103,9 @@ public final class EventLoopNode implements Node {
         }
         isClosing = true;
         wakeup.run();
-        runner.close(
-                NodeThreadFactory.REPORT_INTERVAL_MS,
-                blockedThread -> NodeThreadFactory.reportBusy(blockedThread, context));
+        runner.close(NodeThreads.REPORT_INTERVAL_MS, blockedThread -> NodeThreads.reportBusy(blockedThread, context));
         // The runner only waits for its agent to close, not for the thread to terminate.
-        NodeThreadFactory.join(thread, context);
+        NodeThreads.join(thread, context);
     }
 
     private Thread newThread(final Runnable task) {

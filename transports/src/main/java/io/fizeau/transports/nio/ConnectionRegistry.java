@@ -95,12 +95,6 @@ final class ConnectionRegistry {
         return isClosed;
     }
 
-    List<NioConnection> openConnections() {
-        synchronized (lock) {
-            return List.copyOf(openConnections);
-        }
-    }
-
     List<NioConnection> connections() {
         synchronized (lock) {
             return List.copyOf(connections);

@@ -169,14 +169,6 @@ final class NioConnection extends BaseConnection implements Selectable {
         return messageCount;
     }
 
-    /** Runs the framing's timers. */
-    void tick(final long nowNs) {
-        sender.tick(nowNs);
-        if (sender.hasPendingWrite()) {
-            sender.writePending();
-        }
-    }
-
     private int doHandshake() {
         isSelected = false;
         try {

@@ -42,8 +42,6 @@ final class NioNode implements Node {
     final NioStack stack;
     final NodeContext context;
     private final Selector selector;
-    private final long tickIntervalNs;
-    private final long selectTimeoutMs;
     final ReceiveBuffer sharedBuffer = ReceiveBuffer.direct(SHARED_BUFFER_BYTES);
     private final Consumer<SelectionKey> onSelected = this::onSelected;
     final ReadyQueue readyQueue = new ReadyQueue();
@@ -64,22 +62,16 @@ final class NioNode implements Node {
     private int lastWorkCount;
     private int pollCount;
     private long lastSelectNs;
-    private long lastTickNs;
 
     private NioNode(final NioStack stack, final NodeContext context, final Selector selector) {
         this.stack = stack;
         this.context = context;
         this.selector = selector;
         this.partialMessages = new PartialMessageTracker(stack.messageTimeoutNs());
-        this.tickIntervalNs = stack.framing().tickIntervalNs();
-        this.selectTimeoutMs = tickIntervalNs > 0
-                ? Math.max(1, Math.min(SELECT_TIMEOUT_MS, TimeUnit.NANOSECONDS.toMillis(tickIntervalNs)))
-                : SELECT_TIMEOUT_MS;
         this.registry = new ConnectionRegistry(
                 stack.waitStrategy() == NioWaitStrategy.READ ? NioWaitStrategy.MAX_DIRECT_READ_CONNECTIONS : 0,
                 context.name());
         this.lastSelectNs = System.nanoTime() - SELECT_INTERVAL_NS;
-        this.lastTickNs = lastSelectNs;
     }
 
     /**
@@ -214,9 +206,7 @@ final class NioNode implements Node {
         }
         try {
             if (stack.waitStrategy() == NioWaitStrategy.SELECT && !readyQueue.hasReady()) {
-                final long timeoutMs = pendingConnections.isEmpty()
-                        ? selectTimeoutMs
-                        : Math.min(selectTimeoutMs, CONNECTING_SELECT_TIMEOUT_MS);
+                final long timeoutMs = pendingConnections.isEmpty() ? SELECT_TIMEOUT_MS : CONNECTING_SELECT_TIMEOUT_MS;
                 selector.select(onSelected, readyQueue.hasRetries() ? RETRY_SELECT_TIMEOUT_MS : timeoutMs);
             } else {
                 selector.selectNow(onSelected);
@@ -230,10 +220,6 @@ final class NioNode implements Node {
         lastSelectNs = nowNs;
         pendingConnections.expire(nowNs);
         partialMessages.expire(nowNs);
-        if (tickIntervalNs > 0 && nowNs - lastTickNs >= tickIntervalNs) {
-            lastTickNs = nowNs;
-            registry.openConnections().forEach(connection -> connection.tick(nowNs));
-        }
         acceptBackoff.resumeExpired(nowNs);
     }
 

@@ -208,15 +208,15 @@ final class NioReceiver {
         return false;
     }
 
+    /** A peer that has half-closed the connection still expects the responses to its last messages. */
     private void onEndOfStream() {
-        if (reader.supportsHalfClose() && privateBuffer.available() == 0) {
+        if (privateBuffer.available() == 0) {
             isEndOfStream = true;
             sender.writePending();
             closeWhenFlushed();
             return;
         }
-        final boolean isOrderly = privateBuffer.available() == 0 && !sender.wasReset();
-        lifecycle.close(isOrderly ? CloseReason.PEER_CLOSED : CloseReason.PEER_LOST);
+        lifecycle.close(CloseReason.PEER_LOST);
     }
 
     private void closeWhenFlushed() {

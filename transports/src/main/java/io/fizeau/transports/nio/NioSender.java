@@ -4,7 +4,7 @@ import io.fizeau.core.connection.ConnectionLifecycle;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.SendStatus;
-import io.fizeau.transports.framing.MessageWriter;
+import io.fizeau.transports.framing.FrameWriter;
 import io.fizeau.transports.loop.StreamSender;
 import io.fizeau.transports.socket.PeerRejectedException;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class NioSender extends StreamSender {
     private final ConnectionLifecycle lifecycle;
     private final WriteStallListener stallListener;
     private final Consumer<PeerRejectedException> rejectionHandler;
-    private final MessageWriter writer;
+    private final FrameWriter writer;
     private final int maxMessageBytes;
     private final boolean isBatching;
 
@@ -38,7 +38,7 @@ final class NioSender extends StreamSender {
 
     NioSender(
             final ConnectionChannel channel,
-            final MessageWriter writer,
+            final FrameWriter writer,
             final ConnectionLifecycle lifecycle,
             final NioStack stack,
             final WriteStallListener stallListener,
@@ -69,7 +69,7 @@ final class NioSender extends StreamSender {
     }
 
     /**
-     * Writes the output that does not wait for a flush by the user: the framing's preface and control frames, and the
+     * Writes the output that does not wait for a flush by the user: the framing's preface, and the
      * channel's buffered output. Called by the polling thread.
      */
     void writePending() {
@@ -83,17 +83,7 @@ final class NioSender extends StreamSender {
 
     /** Returns whether there is output for {@link #writePending()}. */
     boolean hasPendingWrite() {
-        return writer.needsWrite() || (channel.wantsWrite() && !isStalled);
-    }
-
-    /** Runs the framing's timers. Called by the polling thread. */
-    void tick(final long nowNs) {
-        lock();
-        try {
-            writer.tick(nowNs);
-        } finally {
-            unlock();
-        }
+        return channel.wantsWrite() && !isStalled;
     }
 
     @Override
@@ -166,9 +156,6 @@ final class NioSender extends StreamSender {
         if (status != SendStatus.ACCEPTED) {
             return status;
         }
-        if (writer.hasAcknowledgements()) {
-            return writer.isAcknowledged() ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
-        }
         if (!isOutputShutdown) {
             isOutputShutdown = true;
             try {
@@ -192,8 +179,8 @@ final class NioSender extends StreamSender {
             writer.clear();
             return true;
         }
-        if (writer.unwrittenBytes() == 0 && !channel.wantsWrite()) {
-            return writer.isEmpty();
+        if (writer.isEmpty() && !channel.wantsWrite()) {
+            return true;
         }
         final boolean isFullyWritten;
         try {
@@ -210,7 +197,7 @@ final class NioSender extends StreamSender {
             isStalled = !isFullyWritten;
             stallListener.onStalled(!isFullyWritten);
         }
-        return isFullyWritten && writer.isEmpty();
+        return isFullyWritten;
     }
 
     /** Handles a failed write. The polling thread will read end of stream after the peer's remaining data. */

@@ -9,6 +9,7 @@ import io.fizeau.transports.keys.TestKeys;
 import io.fizeau.transports.link.Links;
 import java.util.EnumSet;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,11 +42,11 @@ class BuiltInDeclarationsIT {
         assertThat(TRANSPORTS.resolve("tcp-nio+" + name).availability()).isEqualTo(Availability.available());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"tls-nio?provider=conscrypt", "http2?tls=true"})
-    void shouldHaveTlsAvailable(final String spec) {
-
-        assertThat(TRANSPORTS.resolve(spec + "&keys=" + TestKeys.directory()).availability())
+    @Test
+    void shouldHaveConscryptAvailable() {
+        assertThat(TRANSPORTS
+                        .resolve("tls-nio?provider=conscrypt&keys=" + TestKeys.directory())
+                        .availability())
                 .isEqualTo(Availability.available());
     }
 
@@ -70,7 +71,6 @@ class BuiltInDeclarationsIT {
         expected.removeAll(
                 switch (name) {
                     case "udp" -> Set.of(Guarantee.RELIABLE, Guarantee.FLOW_CONTROLLED);
-                    case "http1", "http2" -> Set.of(Guarantee.DUPLEX);
                     case "inproc" -> Set.of(Guarantee.CROSSES_PROCESSES);
                     default -> Set.of();
                 });

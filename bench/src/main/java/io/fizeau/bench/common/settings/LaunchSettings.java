@@ -49,10 +49,15 @@ public record LaunchSettings(Path home, Path workDirectory, Terminal terminal, L
         return workDirectory.resolve(".fizeau");
     }
 
-    /** Returns the working tree if the jar is in its bench/target, and otherwise the current directory. */
+    /** Returns the release or the working tree if the jar is in its lib or bench/target, and otherwise the current directory. */
     private static Path homeOfJar() {
-        final Path root = codeLocation(LaunchSettings.class).resolve("../../..").normalize();
-        return Files.exists(root.resolve("bench/pom.xml")) ? root : Path.of("");
+        final Path jar = codeLocation(LaunchSettings.class);
+        final Path release = jar.resolve("../..").normalize();
+        if (Files.isDirectory(release.resolve("lib/plugins"))) {
+            return release;
+        }
+        final Path tree = jar.resolve("../../..").normalize();
+        return Files.exists(tree.resolve("bench/pom.xml")) ? tree : Path.of("");
     }
 
     /** Returns the jar or class directory that a class was loaded from, or an empty path if that is not a file. */

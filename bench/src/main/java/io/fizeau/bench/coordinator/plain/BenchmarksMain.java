@@ -1,19 +1,27 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.runner.BundledPlugins;
+import io.fizeau.bench.coordinator.runner.Plugin;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.PluginLoader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.openjdk.jmh.Main;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
  * The entry point of {@code benchmarks.jar}. It takes JMH's options, accepts the names of suites, and enables
@@ -51,6 +59,10 @@ public final class BenchmarksMain {
             return USAGE_ERROR;
         } catch (final RunnerException e) {
             err.println("benchmarks.jar: " + e.getMessage());
+            if (e.getCause() != null) {
+                err.println(e.getCause().getMessage());
+            }
+            Stream.of(e.getSuppressed()).forEach(reason -> err.println(reason.getMessage()));
             return FAILED;
         }
     }
@@ -86,12 +98,12 @@ public final class BenchmarksMain {
         }
         selection.describe().forEach(err::println);
         if (needsJmhOutput(options)) {
-            runJmh(jmhArgs);
+            new Runner(withBundledPlugins(parse(jmhArgs))).run();
             return 0;
         }
         jmhArgs.addAll(List.of("-prof", ServerProfiler.class.getName()));
         final RowProgressFormat progress = new RowProgressFormat(selection, err);
-        final Collection<RunResult> results = new Runner(parse(jmhArgs), progress).run();
+        final Collection<RunResult> results = new Runner(withBundledPlugins(parse(jmhArgs)), progress).run();
         if (!results.isEmpty()) {
             JmhResultTable.lines(results).forEach(out::println);
         }
@@ -102,6 +114,24 @@ public final class BenchmarksMain {
             return FAILED;
         }
         return 0;
+    }
+
+    /** Installs the bundled plug-ins that the selected transports need, in this process and in the forks. */
+    private static Options withBundledPlugins(final Options options) {
+        final List<Plugin> plugins = BundledPlugins.requiredBy(
+                LaunchSettings.fromSystem().home(),
+                options.getParameter(Params.TRANSPORT).orElse(List.of()),
+                List.of());
+        if (plugins.isEmpty()) {
+            return options;
+        }
+        Plugin.install(plugins);
+        final List<String> jvmArgs = new ArrayList<>(PluginLoader.jvmArguments());
+        jvmArgs.addAll(options.getJvmArgsPrepend().orElse(List.of()));
+        return new OptionsBuilder()
+                .parent(options)
+                .jvmArgsPrepend(jvmArgs.toArray(String[]::new))
+                .build();
     }
 
     /** Returns whether an option configures JMH's output, or asks for results that the table lacks. */

@@ -100,7 +100,8 @@ public final class ControlChannel {
         this.isCallerDriven =
                 deliveryThread == DeliveryThread.LOOP && connection.threadingMode() == ThreadingMode.CALLER;
         this.isBlocking = isCallerDriven && settings.guarantees().ioModel().blocksInPoll();
-        // A half-duplex transport needs a poll before it can send again; a blocking duplex poll might never return.
+        // A request-response transport needs a poll before it can send again; a blocking duplex poll might never
+        // return.
         this.shouldPollOnBackPressure =
                 isCallerDriven && !(isBlocking && settings.guarantees().has(Guarantee.DUPLEX));
         this.isEchoedByServer = settings.guarantees().has(Guarantee.CLIENT_ONLY);

@@ -60,6 +60,10 @@ class ExperimentFileTest {
 
     /** Maps an example to the bundled plug-in that it needs. */
     private static final Map<String, String> PLUGIN_BY_EXAMPLE = Map.of(
+            "g1-or-zgc",
+            "netty",
+            "local-transports",
+            "netty",
             "nginx",
             "netty",
             "competing-flow",

@@ -2,6 +2,8 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.bench.coordinator.runner.BundledPlugins;
+import io.fizeau.bench.coordinator.runner.Plugin;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.address.LocalPath;
@@ -184,6 +186,8 @@ class ServeSurvivalIT {
     /** Simulates a system suspend. All servers are stopped together to save time. */
     @Test
     void shouldServeAgainAfterAPause() throws IOException, InterruptedException {
+        Files.createSymbolicLink(
+                home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
         Map<String, FizeauProcess> servers = new LinkedHashMap<>();
         try {
             for (String spec : SUSPENDED_SPECS) {
@@ -215,7 +219,7 @@ class ServeSurvivalIT {
     }
 
     /** Retries, because a client may connect while the server is still recovering. */
-    private static void assertResponds(String spec, Address address, FizeauProcess serve) {
+    private void assertResponds(String spec, Address address, FizeauProcess serve) {
         long startNs = System.nanoTime();
         boolean hasResponse = false;
         while (!hasResponse && System.nanoTime() - startNs < TIMEOUT.toNanos()) {
@@ -224,11 +228,12 @@ class ServeSurvivalIT {
         assertThat(hasResponse).as("responded; server stderr: %s", serve.err()).isTrue();
     }
 
-    private static boolean hasResponse(String spec, Address address) {
+    private boolean hasResponse(String spec, Address address) {
         AtomicInteger responses = new AtomicInteger();
         UnsafeBuffer message = new UnsafeBuffer(new byte[32]);
         boolean isSent = false;
-        try (Node node = Transports.installed().resolve(spec).open(NodeContext.named("client", error -> {}))) {
+        Transports registry = Plugin.load(BundledPlugins.requiredBy(home, List.of(spec), List.of()));
+        try (Node node = registry.resolve(spec).open(NodeContext.named("client", error -> {}))) {
             Connection connection = node.connect(address, (from, buffer, offset, length) -> {
                 responses.incrementAndGet();
                 return Delivery.CONSUMED;

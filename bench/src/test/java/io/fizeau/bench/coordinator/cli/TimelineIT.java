@@ -21,9 +21,11 @@ class TimelineIT {
 
     @Test
     void shouldMarkEachGcPauseOfTheClientAtALatencySpike() throws Exception {
-        // The JDK's HTTP client allocates for each request, so a small young generation is collected often.
+        Files.createSymbolicLink(
+                home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
+        // The HTTP client allocates each response, so a small young generation is collected often.
         List<TimelineBin> bins = timeline(
-                "--suites roundtrip --sizes 8192 --transports http1 -- -jvmArgsAppend -Xmn4m -wi 1 -w 200ms -i 1 -r 1s");
+                "--suites roundtrip --sizes 65536 --transports http1 -- -jvmArgsAppend -Xmn4m -wi 1 -w 200ms -i 1 -r 1s");
 
         List<TimelineBin> paused = bins.stream()
                 .filter(bin -> bin.disturbancesNs().containsKey(DisturbanceKind.CLIENT_GC))

@@ -9,6 +9,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +68,40 @@ class BenchmarksMainIT {
     }
 
     @Test
+    void shouldPrintWhyAProfilerFailed() throws IOException, InterruptedException {
+        try (FizeauProcess jar = start("roundtrip -p transport=inproc -prof absent" + SHORT)) {
+            assertThat(jar.exitStatus()).isEqualTo(1);
+
+            assertThat(jar.err()).contains("absent");
+        }
+    }
+
+    @Test
+    void shouldMeasureATransportOfABundledPlugin() throws IOException, InterruptedException {
+        try (FizeauProcess jar = start("roundtrip -p transport=http1" + SHORT)) {
+            assertThat(jar.exitStatus()).as(jar::err).isZero();
+
+            assertThat(jar.out()).containsPattern("\nhttp1 +~?[\\d.]+ [mu]s");
+        }
+    }
+
+    @Test
+    void shouldFindTheBundledPluginsOfARelease() throws IOException, InterruptedException {
+        Path lib = directory.resolve("release/lib");
+        Files.createSymbolicLink(
+                Files.createDirectories(lib.resolve("plugins")).resolve("netty"),
+                Path.of("../transports/plugins/netty/target/plugin").toRealPath());
+        Path copy = Files.copy(JAR, lib.resolve("benchmarks.jar"));
+
+        try (FizeauProcess jar =
+                start(copy, "roundtrip -p transport=http2 -v NORMAL -jvmArgsPrepend -Dmine=1" + SHORT)) {
+            assertThat(jar.exitStatus()).as(jar::err).isZero();
+
+            assertThat(jar.out()).contains("-Dmine=1", "closed:service:p50");
+        }
+    }
+
+    @Test
     void shouldListOnlyTheParametersOfBenchmarksThatNeedNoLink() throws IOException, InterruptedException {
         try (FizeauProcess jar = start("-lp")) {
             assertThat(jar.exitStatus()).as(jar::err).isZero();
@@ -78,9 +113,12 @@ class BenchmarksMainIT {
     }
 
     private FizeauProcess start(String arguments) throws IOException {
+        return start(JAR, arguments);
+    }
 
+    private FizeauProcess start(Path jar, String arguments) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = new ArrayList<>(List.of(java, "-Djmh.ignoreLock=true", "-jar", JAR.toString()));
+        List<String> command = new ArrayList<>(List.of(java, "-Djmh.ignoreLock=true", "-jar", jar.toString()));
         command.addAll(List.of(arguments.split(" ")));
         return FizeauProcess.start(directory, new ProcessBuilder(command).directory(directory.toFile()));
     }

@@ -106,24 +106,13 @@ public final class TlsContexts {
         }
     }
 
-    /**
-     * Returns the context for a server that creates its own sockets or engines, such as an HTTP server. Use it with
-     * {@link #serverParameters()}.
-     */
-    public SSLContext serverContext() {
-        return serverContext;
-    }
-
-    /**
-     * Returns the context for a client that creates its own sockets or engines, such as an HTTP client. Use it with
-     * {@link #clientParameters()}. Its trust manager does not verify host names.
-     */
-    public SSLContext clientContext() {
+    /** Returns the clients' context. Its trust manager does not verify host names. */
+    SSLContext clientContext() {
         return clientContext;
     }
 
     /** Returns new server parameters: TLS 1.3 only, with client authentication if {@link #CLIENT_AUTH} is set. */
-    public SSLParameters serverParameters() {
+    private SSLParameters serverParameters() {
         final SSLParameters parameters = clientParameters();
         parameters.setUseCipherSuitesOrder(true);
         if (needsClientAuth) {
@@ -133,7 +122,7 @@ public final class TlsContexts {
     }
 
     /** Returns new client parameters: TLS 1.3 only. */
-    public SSLParameters clientParameters() {
+    SSLParameters clientParameters() {
         return new SSLParameters(isJdkProvider ? CIPHER_SUITES.clone() : null, new String[] {PROTOCOL});
     }
 
@@ -141,11 +130,14 @@ public final class TlsContexts {
      * Creates an engine that has not started its handshake.
      *
      * @param isAccepted true for the server side.
+     * @param applicationProtocols the protocols to negotiate with ALPN, if any.
      */
-    public SSLEngine newEngine(final boolean isAccepted) {
+    public SSLEngine newEngine(final boolean isAccepted, final String... applicationProtocols) {
         final SSLEngine engine = (isAccepted ? serverContext : clientContext).createSSLEngine();
         engine.setUseClientMode(!isAccepted);
-        engine.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
+        final SSLParameters parameters = isAccepted ? serverParameters() : clientParameters();
+        parameters.setApplicationProtocols(applicationProtocols);
+        engine.setSSLParameters(parameters);
         return engine;
     }
 

@@ -10,6 +10,8 @@ import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.transport.Availability;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,13 +24,22 @@ class ScalePlanIT {
     @TempDir
     Path home;
 
+    @Test
+    void shouldRejectFanOutOverARequestResponseTransport() throws IOException {
+        Files.createSymbolicLink(
+                home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
+
+        assertThat(DryRun.of(home, "run", "--suites", "fanout", "--transports", "http2")
+                        .error())
+                .contains("needs a duplex transport");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
                 "run --suites ConnectionBenchmark.echoed --rates 1k | --rates does not apply",
                 "run --suites connections --transports tcp-nio -- -p inFlight=0 | inFlight=0",
-                "run --suites fanout --transports http2 | needs a duplex transport",
                 "run --suites fanout --transports tcp-blocking -- -p slowSubscriber=9:drop | the server cannot drop",
                 "run --suites fanout --transports tcp-blocking?idle=spin -- -p slowSubscriber=9 | use idle=backoff",
                 "run --suites fanout -- -p subscribers=0 | subscribers",

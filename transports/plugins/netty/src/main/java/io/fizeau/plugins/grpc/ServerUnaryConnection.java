@@ -2,38 +2,32 @@ package io.fizeau.plugins.grpc;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.transport.CloseReason;
-import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
-import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
+import io.fizeau.plugins.loop.RespondingConnection;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
-import java.util.Objects;
 import java.util.Queue;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The server side of a client's unary calls. It delivers the requests in call order. While it handles a request, the handler
- * may send one message, which is the response. Any other send is back-pressured.
- */
-final class ServerUnaryConnection extends GrpcConnection {
+/** The server side of a client's unary calls. It delivers the requests in call order. */
+final class ServerUnaryConnection extends RespondingConnection {
     private static final byte[] EMPTY = {};
 
     private final Channel channel;
     // Event loop only. A call moves to the second queue when its request is dispatched.
     private final Queue<UnaryCall> receivingCalls = new ArrayDeque<>();
     private final Queue<UnaryCall> dispatchedCalls = new ArrayDeque<>();
-    private @Nullable UnaryCall respondingCall;
     private boolean isPaused;
 
     ServerUnaryConnection(
             final GrpcNode node, final Channel channel, final Address remoteAddress, final ConnectionHandler handler) {
-        super(node, remoteAddress, new RequestHandler(handler), true);
+        super(node, remoteAddress, handler);
         this.channel = channel;
     }
 
@@ -45,26 +39,25 @@ final class ServerUnaryConnection extends GrpcConnection {
     }
 
     @Override
-    protected SendStatus writability() {
-        return channel.eventLoop().inEventLoop() && respondingCall != null
-                ? SendStatus.ACCEPTED
-                : SendStatus.BACK_PRESSURED;
+    protected void respond(final DirectBuffer buffer, final int offset, final int length) {
+        dispatchedCalls.remove().respond(EchoService.copy(buffer, offset, length), new Metadata());
     }
 
     @Override
-    protected void append(final DirectBuffer buffer, final int offset, final int length) {
-        Objects.requireNonNull(respondingCall).respond(EchoService.copy(buffer, offset, length), new Metadata());
-        respondingCall = null;
+    protected void respondWithoutMessage() {
+        final Metadata trailers = new Metadata();
+        trailers.put(EchoService.NO_RESPONSE, "");
+        dispatchedCalls.remove().respond(EMPTY, trailers);
+    }
+
+    @Override
+    protected void transmit() {
+        driver.runTasks();
     }
 
     @Override
     protected SendStatus flushStatus() {
         return channel.isWritable() ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
-    }
-
-    @Override
-    protected SendStatus halfClose() {
-        return lifecycle.isOpen() ? flushStatus() : SendStatus.CLOSED;
     }
 
     @Override
@@ -99,29 +92,11 @@ final class ServerUnaryConnection extends GrpcConnection {
         }
     }
 
-    private Delivery handleRequest(
-            final ConnectionHandler handler, final DirectBuffer buffer, final int offset, final int length) {
-        final UnaryCall call = dispatchedCalls.element();
-        respondingCall = call.hasResponded ? null : call;
-        final Delivery delivery = handler.onMessage(this, buffer, offset, length);
-        respondingCall = null;
-        if (delivery == Delivery.CONSUMED) {
-            dispatchedCalls.remove();
-            if (!call.hasResponded) {
-                final Metadata trailers = new Metadata();
-                trailers.put(EchoService.NO_RESPONSE, "");
-                call.respond(EMPTY, trailers);
-            }
-        }
-        return delivery;
-    }
-
     /** The listener of one call. */
     private final class UnaryCall extends ServerCall.Listener<byte[]> {
         private final ServerCall<byte[], byte[]> call;
         private byte @Nullable [] receivedMessage;
         private byte @Nullable [] request;
-        private boolean hasResponded;
 
         UnaryCall(final ServerCall<byte[], byte[]> call) {
             this.call = call;
@@ -148,29 +123,9 @@ final class ServerUnaryConnection extends GrpcConnection {
         }
 
         void respond(final byte[] message, final Metadata trailers) {
-            hasResponded = true;
             call.sendHeaders(new Metadata());
             call.sendMessage(message);
             call.close(Status.OK, trailers);
-        }
-    }
-
-    /** Associates each delivery with its call. */
-    private record RequestHandler(ConnectionHandler handler) implements ConnectionHandler {
-        @Override
-        public Delivery onMessage(
-                final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-            return ((ServerUnaryConnection) connection).handleRequest(handler, buffer, offset, length);
-        }
-
-        @Override
-        public void onOpen(final Connection connection) {
-            handler.onOpen(connection);
-        }
-
-        @Override
-        public void onClosed(final Connection connection, final CloseReason reason) {
-            handler.onClosed(connection, reason);
         }
     }
 }

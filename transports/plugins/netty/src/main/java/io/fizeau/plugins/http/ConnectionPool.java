@@ -27,21 +27,21 @@ import org.agrona.DirectBuffer;
  * <p>A connection is opened only for a request that waits, so a reconnect is part of that request's latency. The connection that
  * became free last is used first, so a light load stays on one.
  */
-final class ConnectionPool extends CallbackConnection {
+final class ConnectionPool extends CallbackConnection implements ClientOwner<CheckedExchange> {
     private static final long TIMEOUT_CHECK_MS = 100;
 
-    final RequestTemplate template;
-    final int maxStreams;
-
+    private final RequestTemplate template;
+    private final ClientConfig config;
+    private final int maxStreams;
     private final LoopNode node;
     private final InetSocketAddress address;
     private final int maxConnections;
     private final long timeoutNs;
     private final Future<?> timeoutCheck;
-    private final Deque<Exchange> waiting = new ArrayDeque<>();
-    private final Set<PooledConnection> connections = new HashSet<>();
+    private final Deque<CheckedExchange> waiting = new ArrayDeque<>();
+    private final Set<ClientChannel<CheckedExchange>> connections = new HashSet<>();
     /** One entry for each further request that a connection can take. */
-    private final Deque<PooledConnection> freeSlots = new ArrayDeque<>();
+    private final Deque<ClientChannel<CheckedExchange>> freeSlots = new ArrayDeque<>();
 
     private final Map<String, Long> failures = new HashMap<>();
 
@@ -67,6 +67,12 @@ final class ConnectionPool extends CallbackConnection {
         this.template = template;
         this.maxConnections = options.get(RequestOptions.CONNECTIONS);
         this.maxStreams = options.get(RequestOptions.STREAMS);
+        this.config = new ClientConfig(
+                template.head,
+                bodyBytes -> template.http1Head.duplicate(),
+                template.url.isSecure(),
+                maxStreams,
+                template.expectedText != null);
         this.timeoutNs = options.get(RequestOptions.TIMEOUT).toNanos();
         this.timeoutCheck = node.driver()
                 .eventLoop()
@@ -82,7 +88,7 @@ final class ConnectionPool extends CallbackConnection {
         final byte[] message = new byte[length];
         buffer.getBytes(offset, message);
         inFlight++;
-        waiting.add(new Exchange(template, message, System.nanoTime() + timeoutNs));
+        waiting.add(new CheckedExchange(template, message, System.nanoTime() + timeoutNs));
         sendWaiting();
         return SendStatus.ACCEPTED;
     }
@@ -112,13 +118,15 @@ final class ConnectionPool extends CallbackConnection {
     protected void disconnect() {
         timeoutCheck.cancel(false);
         waiting.clear();
-        List.copyOf(connections).forEach(PooledConnection::close);
+        List.copyOf(connections).forEach(ClientChannel::close);
     }
 
     /** Gives the waiting requests to free connections, and opens connections for the rest. */
-    void sendWaiting() {
+    private void sendWaiting() {
         while (!waiting.isEmpty() && !freeSlots.isEmpty()) {
-            freeSlots.pop().send(waiting.remove());
+            final ClientChannel<CheckedExchange> connection = freeSlots.pop();
+            final Future<?> unused = connection.write(waiting.remove(), template.body.duplicate());
+            connection.channel.flush();
         }
         while (waiting.size() > connectingCount * maxStreams && activeCount < maxConnections && lifecycle.isOpen()) {
             connect();
@@ -128,8 +136,9 @@ final class ConnectionPool extends CallbackConnection {
     private void connect() {
         final Channel channel = node.settings().io().newClientChannel();
         channel.config().setConnectTimeoutMillis(node.settings().connectTimeoutMs());
-        final PooledConnection connection =
-                template.isHttp2 ? new PooledHttp2Connection(this, channel) : new PooledHttp1Connection(this, channel);
+        final ClientChannel<CheckedExchange> connection = template.isHttp2
+                ? new Http2ClientChannel<>(this, config, channel)
+                : new Http1ClientChannel<>(this, config, channel);
         connections.add(connection);
         activeCount++;
         connectingCount++;
@@ -137,42 +146,58 @@ final class ConnectionPool extends CallbackConnection {
             unreplacedCount--;
             reconnectCount++;
         }
-        connection.connect(node.driver().eventLoop(), address);
+        final HostPort peer = template.url.address();
+        connection.connect(
+                node.driver().eventLoop(),
+                address,
+                template.tls.map(context -> context.newHandler(channel.alloc(), peer.host(), peer.port())));
     }
 
-    void onConnected() {
+    @Override
+    public void onReadComplete() {
+        sendWaiting();
+    }
+
+    @Override
+    public void onConnected() {
         connectingCount--;
     }
 
     /** Fails the request that has waited longest. If another connection has served it meanwhile, nothing has failed. */
-    void onConnectFailed(final String failure) {
+    @Override
+    public void onConnectFailed(final String failure) {
         connectingCount--;
         if (!waiting.isEmpty()) {
             end(waiting.remove(), failure);
         }
     }
 
-    void onFreeSlot(final PooledConnection connection) {
+    @Override
+    public void onFreeSlot(final ClientChannel<CheckedExchange> connection) {
         freeSlots.push(connection);
     }
 
-    void onRetired(final PooledConnection connection) {
+    @Override
+    public void onRetired(final ClientChannel<CheckedExchange> connection) {
         freeSlots.removeIf(connection::equals);
         activeCount--;
         unreplacedCount++;
     }
 
-    void onClosed(final PooledConnection connection) {
+    @Override
+    public void onClosed(final ClientChannel<CheckedExchange> connection) {
         connections.remove(connection);
         sendWaiting();
     }
 
-    void onReceived(final int bytes) {
+    @Override
+    public void onReceived(final int bytes) {
         receivedBytes += bytes;
     }
 
-    /** Queues a request again that the server has not processed. It keeps its deadline. */
-    void retry(final Exchange exchange) {
+    /** Queues the request again. It keeps its deadline. */
+    @Override
+    public void onUnprocessed(final CheckedExchange exchange) {
         if (exchange.isOverdue(System.nanoTime())) {
             end(exchange, timeout("without a response"));
         } else {
@@ -180,19 +205,34 @@ final class ConnectionPool extends CallbackConnection {
         }
     }
 
-    /** Queues a request again that an unannounced close has left without a response. The server may have read it. */
-    void retryUnanswered(final Exchange exchange) {
-        unansweredCount++;
-        retry(exchange);
+    /** Queues an idempotent request again. */
+    @Override
+    public void onUnanswered(final CheckedExchange exchange) {
+        if (template.isIdempotent()) {
+            unansweredCount++;
+            onUnprocessed(exchange);
+        } else {
+            end(exchange, ClientChannel.CLOSED);
+        }
     }
 
-    /** Ends a request whose response is complete. */
-    void complete(final Exchange exchange) {
+    @Override
+    public void onResponse(final CheckedExchange exchange) {
         end(exchange, exchange.isOverdue(System.nanoTime()) ? timeout("with a late response") : exchange.mismatch());
     }
 
+    @Override
+    public void onFailure(final CheckedExchange exchange, final String failure) {
+        end(exchange, failure);
+    }
+
+    @Override
+    public void onUnsolicitedResponse() {
+        countFailure(ClientChannel.MALFORMED);
+    }
+
     /** Ends a request, which has succeeded if {@code failure} is empty. */
-    void end(final Exchange exchange, final String failure) {
+    private void end(final CheckedExchange exchange, final String failure) {
         inFlight--;
         requestCount++;
         if (!failure.isEmpty()) {
@@ -201,7 +241,7 @@ final class ConnectionPool extends CallbackConnection {
         dispatchMessage(exchange.message);
     }
 
-    void countFailure(final String failure) {
+    private void countFailure(final String failure) {
         failures.merge(RequestOptions.FAILED + failure, 1L, Long::sum);
     }
 
@@ -210,8 +250,8 @@ final class ConnectionPool extends CallbackConnection {
         while (!waiting.isEmpty() && waiting.element().isOverdue(nowNs)) {
             end(waiting.remove(), timeout("without a connection"));
         }
-        for (final PooledConnection connection : List.copyOf(connections)) {
-            for (final Exchange exchange : connection.exchanges()) {
+        for (final ClientChannel<CheckedExchange> connection : List.copyOf(connections)) {
+            for (final CheckedExchange exchange : connection.exchanges()) {
                 if (exchange.isOverdue(nowNs)) {
                     connection.abort(
                             timeout(exchange.hasStatus() ? "in a response that did not end" : "without a response"));

@@ -1,4 +1,4 @@
-/** A client for any HTTP server, on Netty's codecs. */
+/** HTTP on Netty's codecs: a client for any server, and the transports that send each message as a POST with that client. */
 @NullMarked
 package io.fizeau.plugins.http;
 

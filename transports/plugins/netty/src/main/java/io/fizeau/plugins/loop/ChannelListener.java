@@ -4,12 +4,19 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Listener;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ServerChannel;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A listener on a Netty server channel. Its accessors and counters are thread-safe. */
@@ -30,6 +37,31 @@ public final class ChannelListener implements Listener {
     /** Returns the server channel, which {@link LoopNode#bind} registers and binds. */
     public ServerChannel channel() {
         return channel;
+    }
+
+    /**
+     * Binds the channel, and blocks until it accepts connections.
+     *
+     * @param initializer sets up each accepted channel, on the event loop.
+     * @throws IOException if the address cannot be bound.
+     */
+    public Listener bind(final InetSocketAddress localAddress, final Consumer<Channel> initializer) throws IOException {
+        final ChannelFactory<ServerChannel> channelFactory = this::channel;
+        final ChannelFuture bound = new ServerBootstrap()
+                .group(node.driver().eventLoop())
+                .channelFactory(channelFactory)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(final Channel accepted) {
+                        initializer.accept(accepted);
+                    }
+                })
+                .bind(localAddress);
+        node.driver().await(bound);
+        if (!bound.isSuccess()) {
+            throw new IOException(bound.cause());
+        }
+        return onBound();
     }
 
     /** Counts an accepted connection. */

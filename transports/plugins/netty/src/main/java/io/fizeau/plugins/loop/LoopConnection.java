@@ -22,6 +22,8 @@ public abstract class LoopConnection extends CallbackConnection {
     protected final LoopDriver driver;
 
     private final int batchBytes;
+    private final UnsafeBuffer inbound = new UnsafeBuffer(0, 0); // event loop only
+    private final UnsafeBuffer outbound = new UnsafeBuffer(0, 0); // sending thread only
 
     private int untransmittedBytes; // sending thread only
 
@@ -110,6 +112,21 @@ public abstract class LoopConnection extends CallbackConnection {
         while (iterations < MAX_CLOSE_ITERATIONS && driver.runIo()) {
             iterations++;
         }
+    }
+
+    /** Dispatches the readable bytes as one message. The caller keeps ownership of the buffer. */
+    protected final void dispatchReadable(final ByteBuf message) {
+        final int length = message.readableBytes();
+        wrap(inbound, message, message.readerIndex(), length);
+        dispatchMessage(inbound, 0, length);
+    }
+
+    /** Appends a message to a buffer that has room for it, and returns that buffer. */
+    protected final ByteBuf copyTo(
+            final ByteBuf target, final DirectBuffer buffer, final int offset, final int length) {
+        wrap(outbound, target, target.writerIndex(), length);
+        outbound.putBytes(0, buffer, offset, length);
+        return target.writerIndex(target.writerIndex() + length);
     }
 
     /** Makes a view cover a region of a buffer, without a copy. */

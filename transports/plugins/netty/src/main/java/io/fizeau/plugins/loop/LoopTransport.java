@@ -120,7 +120,7 @@ public abstract class LoopTransport implements Transport {
                 .withDefault(IO, IoType.EPOLL.availability().isAvailable() ? IoType.EPOLL : IoType.NIO)
                 .withDefault(WAIT, isInternal(settings) ? LoopWaitStrategy.SELECT : LoopWaitStrategy.SPIN);
         final boolean isFallback = !settings.isExplicit(IO) && resolved.get(IO) != IoType.EPOLL;
-        return new EffectiveSettings(resolved, CommonOptions.batchBytes(settings))
+        return new EffectiveSettings(resolved, batchBytes(settings))
                 .withFallback(
                         isFallback
                                 ? "Netty uses NIO, because "
@@ -137,6 +137,11 @@ public abstract class LoopTransport implements Transport {
     /** Returns the settings with the derived values of a subclass's options. The default derives none. */
     protected Settings resolve(final Settings settings) {
         return settings;
+    }
+
+    /** Returns {@link LoopSettings#batchBytes()}. The default is the size that the settings request. */
+    protected int batchBytes(final Settings settings) {
+        return CommonOptions.batchBytes(settings);
     }
 
     /** Returns the resolved options for {@link #open}. */

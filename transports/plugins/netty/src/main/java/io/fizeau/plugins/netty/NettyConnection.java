@@ -20,7 +20,6 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,6 @@ final class NettyConnection extends LoopConnection {
 
     private final Channel channel;
     private final @Nullable ChannelListener listener;
-    private final UnsafeBuffer outbound = new UnsafeBuffer(0, 0); // sending thread only
     private volatile boolean isOutputShut; // written by the sending thread
     private volatile boolean isInputShut; // written by the event loop
     private volatile boolean hasWritesFromOtherThread; // set by that thread, cleared by the event loop
@@ -72,11 +70,8 @@ final class NettyConnection extends LoopConnection {
 
     @Override
     protected void append(final DirectBuffer buffer, final int offset, final int length) {
-        final int frameBytes = PREFIX_BYTES + length;
         final ByteBuf frame =
-                channel.alloc().ioBuffer(frameBytes).writeInt(length).writerIndex(frameBytes);
-        wrap(outbound, frame, PREFIX_BYTES, length);
-        outbound.putBytes(0, buffer, offset, length);
+                copyTo(channel.alloc().ioBuffer(PREFIX_BYTES + length).writeInt(length), buffer, offset, length);
         if (threadingMode() == ThreadingMode.CALLER) {
             channel.write(frame, channel.voidPromise());
         } else {
@@ -161,7 +156,6 @@ final class NettyConnection extends LoopConnection {
 
     /** The last handler of the pipeline. Confined to the event loop. */
     private final class FrameHandler extends ChannelInboundHandlerAdapter {
-        private final UnsafeBuffer inbound = new UnsafeBuffer(0, 0);
         private boolean hasFailed;
 
         @Override
@@ -174,9 +168,7 @@ final class NettyConnection extends LoopConnection {
         public void channelRead(final ChannelHandlerContext context, final Object message) {
             final ByteBuf frame = (ByteBuf) message;
             try {
-                final int length = frame.readableBytes();
-                wrap(inbound, frame, frame.readerIndex(), length);
-                dispatchMessage(inbound, 0, length);
+                dispatchReadable(frame);
             } finally {
                 frame.release();
             }

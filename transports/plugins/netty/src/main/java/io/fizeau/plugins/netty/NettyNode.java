@@ -11,14 +11,10 @@ import io.fizeau.plugins.loop.ChannelListener;
 import io.fizeau.plugins.loop.LoopNode;
 import io.fizeau.plugins.loop.LoopSettings;
 import io.fizeau.transports.socket.SocketOptions;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -46,25 +42,12 @@ final class NettyNode extends LoopNode {
         final ChannelListener listener = new ChannelListener(this);
         // The handshake fixes the window scale, so an accepted socket must inherit its buffer.
         setBuffer(listener.channel(), ChannelOption.SO_RCVBUF, options.get(SocketOptions.RECEIVE_BUFFER));
-        final ChannelFactory<ServerChannel> channelFactory = listener::channel;
-        final ChannelFuture bound = new ServerBootstrap()
-                .group(driver().eventLoop())
-                .channelFactory(channelFactory)
-                .childHandler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(final Channel channel) {
-                        listener.onAccepted();
-                        configure(channel);
-                        final HostPort peer = HostPort.of((InetSocketAddress) channel.remoteAddress());
-                        add(new NettyConnection(NettyNode.this, channel, peer, handler, listener));
-                    }
-                })
-                .bind(address);
-        driver().await(bound);
-        if (!bound.isSuccess()) {
-            throw new IOException(bound.cause());
-        }
-        return listener.onBound();
+        return listener.bind(address, channel -> {
+            listener.onAccepted();
+            configure(channel);
+            final HostPort peer = HostPort.of((InetSocketAddress) channel.remoteAddress());
+            add(new NettyConnection(this, channel, peer, handler, listener));
+        });
     }
 
     @Override

@@ -1,0 +1,212 @@
+package io.fizeau.plugins.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http2.DefaultHttp2Connection;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DelegatingDecompressorFrameListener;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2EventAdapter;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.codec.http2.HttpConversionUtil;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
+import java.util.List;
+import java.util.Objects;
+
+/** An HTTP/2 connection. It takes requests once the server's SETTINGS have said how many streams it allows. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write closes its stream
+final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
+    /** The owner takes each chunk at once, so flow control need not limit the responses. */
+    private static final int WINDOW_BYTES = 1 << 30;
+
+    private final Http2Connection connection = new DefaultHttp2Connection(false);
+    private final IntObjectMap<E> exchangesByStream = new IntObjectHashMap<>();
+    private final Http2ConnectionHandler codec;
+    private final Http2Headers headers;
+    private int offeredSlots; // written by the event loop, as is hasSettings
+    private boolean hasSettings;
+
+    Http2ClientChannel(final ClientOwner<E> owner, final ClientConfig config, final Channel channel) {
+        super(owner, config, channel);
+        final Events events = new Events();
+        connection.addListener(events);
+        this.codec = new Http2ConnectionHandlerBuilder()
+                .connection(connection)
+                .initialSettings(new Http2Settings()
+                        .pushEnabled(false)
+                        .initialWindowSize(WINDOW_BYTES)
+                        .maxHeaderListSize(MAX_HEADER_BYTES))
+                .frameListener(
+                        config.decompresses() ? new DelegatingDecompressorFrameListener(connection, events, 0) : events)
+                .gracefulShutdownTimeoutMillis(0)
+                .build();
+        this.headers = new DefaultHttp2Headers()
+                .method(config.head().method().asciiName())
+                .scheme(config.isSecure() ? "https" : "http")
+                .authority(config.head().headers().get(HttpHeaderNames.HOST))
+                .path(config.head().uri());
+        HttpConversionUtil.toHttp2Headers(config.head().headers(), headers);
+    }
+
+    @Override
+    List<ChannelHandler> newCodec() {
+        return List.of(codec);
+    }
+
+    @Override
+    void onEstablished() {
+        channel.flush(); // the connection preface
+    }
+
+    @Override
+    ChannelFuture write(final E exchange, final ByteBuf body) {
+        offeredSlots--;
+        if (!connection.local().canOpenStream()) { // the server has lowered its limit
+            body.release();
+            owner.onUnprocessed(exchange);
+            return channel.newSucceededFuture();
+        }
+        final ChannelHandlerContext context = channel.pipeline().context(codec);
+        final int streamId = connection.local().incrementAndGetNextStreamId();
+        exchangesByStream.put(streamId, exchange);
+        if (!body.isReadable()) {
+            body.release();
+            return codec.encoder().writeHeaders(context, streamId, headers, 0, true, context.newPromise());
+        }
+        codec.encoder().writeHeaders(context, streamId, headers, 0, false, context.newPromise());
+        return codec.encoder().writeData(context, streamId, body, 0, true, context.newPromise());
+    }
+
+    @Override
+    List<E> exchanges() {
+        return List.copyOf(exchangesByStream.values());
+    }
+
+    /** An orderly close begins with GOAWAY, which names the requests to send again. */
+    @Override
+    boolean mayRetryAfterClose() {
+        return false;
+    }
+
+    private void offerSlots() {
+        while (offeredSlots + connection.numActiveStreams()
+                < Math.min(config.maxStreams(), connection.local().maxActiveStreams())) {
+            offeredSlots++;
+            offerSlot();
+        }
+    }
+
+    private void closeIfDrained() {
+        if (isRetired() && exchangesByStream.isEmpty()) {
+            channel.eventLoop().execute(this::close);
+        }
+    }
+
+    /** The frames and the state changes of the connection. */
+    private final class Events extends Http2EventAdapter {
+        @Override
+        public void onSettingsRead(final ChannelHandlerContext context, final Http2Settings settings)
+                throws Http2Exception {
+            if (!hasSettings) {
+                hasSettings = true;
+                connection.local().flowController().incrementWindowSize(connection.connectionStream(), WINDOW_BYTES);
+                onReady();
+            }
+            offerSlots();
+        }
+
+        @Override
+        public void onHeadersRead(
+                final ChannelHandlerContext context,
+                final int streamId,
+                final Http2Headers fields,
+                final int streamDependency,
+                final short weight,
+                final boolean isExclusive,
+                final int padding,
+                final boolean isLast)
+                throws Http2Exception {
+            final E exchange = exchangesByStream.get(streamId);
+            if (exchange != null && !exchange.hasStatus()) {
+                exchange.onStatus(
+                        HttpConversionUtil.parseStatus(fields.status()).code());
+            }
+            onDataRead(context, streamId, Unpooled.EMPTY_BUFFER, 0, isLast);
+        }
+
+        @Override
+        public int onDataRead(
+                final ChannelHandlerContext context,
+                final int streamId,
+                final ByteBuf data,
+                final int padding,
+                final boolean isLast) {
+            final E exchange = isLast ? exchangesByStream.remove(streamId) : exchangesByStream.get(streamId);
+            if (exchange != null) {
+                exchange.onContent(data);
+                if (isLast) {
+                    owner.onResponse(exchange);
+                }
+            }
+            return data.readableBytes() + padding;
+        }
+
+        @Override
+        public void onRstStreamRead(final ChannelHandlerContext context, final int streamId, final long errorCode) {
+            final E exchange = exchangesByStream.remove(streamId);
+            if (exchange != null) {
+                owner.onFailure(exchange, "stream reset with " + errorName(errorCode));
+            }
+        }
+
+        @Override
+        public void onGoAwayReceived(final int lastStreamId, final long errorCode, final ByteBuf debugData) {
+            if (errorCode != Http2Error.NO_ERROR.code()) {
+                abort("GOAWAY with " + errorName(errorCode));
+                return;
+            }
+            retire();
+            for (final int streamId : List.copyOf(exchangesByStream.keySet())) {
+                if (streamId > lastStreamId) { // not processed, whatever the method (RFC 9113, 8.7)
+                    owner.onUnprocessed(exchangesByStream.remove(streamId));
+                }
+            }
+            closeIfDrained();
+        }
+
+        @Override
+        public void onGoAwaySent(final int lastStreamId, final long errorCode, final ByteBuf debugData) {
+            if (errorCode != Http2Error.NO_ERROR.code() && channel.isActive()) {
+                abort(hasSettings ? MALFORMED : "the server does not speak HTTP/2");
+            }
+        }
+
+        @Override
+        public void onStreamClosed(final Http2Stream stream) {
+            if (channel.isActive() && !hasFailed()) {
+                final E exchange = exchangesByStream.remove(stream.id());
+                if (exchange != null) { // the codec has reset the stream
+                    owner.onFailure(exchange, MALFORMED);
+                }
+                offerSlots();
+                closeIfDrained();
+            }
+        }
+
+        private static String errorName(final long code) {
+            return Objects.toString(Http2Error.valueOf(code), "an unknown error");
+        }
+    }
+}

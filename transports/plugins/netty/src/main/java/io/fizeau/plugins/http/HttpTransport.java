@@ -1,0 +1,88 @@
+package io.fizeau.plugins.http;
+
+import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.ThreadingMode;
+import io.fizeau.core.transport.Availability;
+import io.fizeau.core.transport.Guarantee;
+import io.fizeau.core.transport.Guarantees;
+import io.fizeau.core.transport.Node;
+import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
+import io.fizeau.plugins.loop.LoopTransport;
+import io.fizeau.transports.socket.SocketOptions;
+import io.fizeau.transports.tls.engine.TlsContexts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Sends each message as the content of one POST. The response is 200 with one message, or 204 without. So the transport is not
+ * {@link Guarantee#DUPLEX}. Stateless.
+ */
+abstract class HttpTransport extends LoopTransport {
+    static final Option<Duration> REQUEST_TIMEOUT = Option.duration(
+            "requestTimeout",
+            Duration.ofSeconds(30),
+            Duration.ofMillis(100),
+            Duration.ofHours(1),
+            "the time for a client to complete a request that it has begun, or to read a response");
+    static final Option<Integer> MAX_HEADER = Option.bytes(
+            "maxHeader", 8 << 10, 1 << 10, 64 << 10, "the maximum length of a request's line, and of its headers");
+    static final Option<Integer> MAX_CONNECTIONS =
+            Option.integer("maxConnections", 16_384, 1, 1 << 20, "the maximum number of a server's connections");
+
+    private static final Option<Boolean> TLS = Option.flag("tls", false, "use TLS 1.3");
+
+    final boolean isHttp2;
+
+    HttpTransport(final boolean isHttp2) {
+        this.isHttp2 = isHttp2;
+    }
+
+    @Override
+    public final List<Option<?>> options() {
+        final List<Option<?>> options = new ArrayList<>(super.options());
+        options.add(TLS);
+        options.addAll(TlsContexts.options());
+        options.addAll(List.of(
+                REQUEST_TIMEOUT, MAX_HEADER, MAX_CONNECTIONS, SocketOptions.SEND_BUFFER, SocketOptions.RECEIVE_BUFFER));
+        return List.copyOf(options);
+    }
+
+    @Override
+    public final Guarantees guarantees(final Settings settings) {
+        final Guarantees guarantees = super.guarantees(settings).with(Guarantee.REJECTS_GARBAGE);
+        return settings.get(TLS) ? guarantees.with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED) : guarantees;
+    }
+
+    @Override
+    public final ThreadingSupport threadingSupport(final Settings settings) {
+        return new ThreadingSupport(Set.of(ThreadingMode.CALLER), Set.of(ThreadingMode.CALLER));
+    }
+
+    @Override
+    public final Availability availability(final Settings settings) {
+        final Availability loop = super.availability(settings);
+        return loop.isAvailable() && settings.get(TLS) ? TlsContexts.availability(settings) : loop;
+    }
+
+    @Override
+    public final Optional<String> withoutSecurity(final Settings settings) {
+        return settings.get(TLS) ? Optional.of(name() + '?' + TLS.name() + "=false") : Optional.empty();
+    }
+
+    /** With one request in flight, HTTP/1.1 has nothing to batch. */
+    @Override
+    protected final int batchBytes(final Settings settings) {
+        return isHttp2 ? super.batchBytes(settings) : 0;
+    }
+
+    @Override
+    public final Node open(final Settings settings, final NodeContext context) {
+        final Optional<TlsContexts> tls = settings.get(TLS) ? Optional.of(TlsContexts.of(settings)) : Optional.empty();
+        return new HttpNode(this, loopSettings(settings), settings, tls, context);
+    }
+}

@@ -1,2 +1,0 @@
-/** Conformance and hostile-peer tests of the HTTP transports. */
-package io.fizeau.transports.http;
