@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that a layer which spins for 500 ns longer in each send raises the median round-trip time by that
- * amount. It is an ordinary comparison of two transports in time-sliced forks, and reads the stored results.
+ * amount. It is an ordinary comparison of two transports, and reads the stored results.
  *
  * <p>The test uses {@code inproc}, whose round-trip time is shorter than the added delay.
  */

@@ -1,6 +1,7 @@
 package io.fizeau.validation;
 
 import static io.fizeau.validation.KnownAnswerRun.metric;
+import static io.fizeau.validation.KnownAnswerRun.percentileNs;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -62,7 +63,7 @@ class IdleStallsIT extends KnownAnswers {
                     "%.1f/%.1f %% (%s)",
                     forkPercent,
                     spinnersPercent,
-                    NumberFormats.duration(metric(fork, "response:p99"))));
+                    NumberFormats.duration(percentileNs(fork, "response", 99))));
         }
         return List.of(evaluate(excessPercentagePoints, "fork/spinners (p99): " + String.join(", ", pairs)));
     }

@@ -3,6 +3,7 @@ package io.fizeau.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.CorruptLogException;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -37,11 +38,20 @@ record KnownAnswerRun(Run run) {
         return row.forks().get(0);
     }
 
-    /** Returns a secondary result of a fork, such as {@code response:p99}, in its own unit. */
+    /** Returns a secondary result of a fork, such as {@code messages:scheduled}, in its own unit. */
     static double metric(final ForkResult fork, final String label) {
         final double value = ForkMetrics.mergedSecondary(fork, label);
         assertThat(value).as(label).isNotNaN();
         return value;
+    }
+
+    /** Returns a percentile of a histogram log, such as {@code response}. JMH's result omits those with few episodes. */
+    static double percentileNs(final ForkResult fork, final String latency, final double percentile) {
+        try {
+            return (double) fork.latencies().histogram(latency).getValueAtPercentile(percentile);
+        } catch (final CorruptLogException e) {
+            throw new AssertionError("the histogram log of " + latency, e);
+        }
     }
 
     /** Returns the minimum score over the iterations. It is the best estimate of a time that noise can only increase. */

@@ -1,6 +1,7 @@
 package io.fizeau.validation;
 
 import static io.fizeau.validation.KnownAnswerRun.metric;
+import static io.fizeau.validation.KnownAnswerRun.percentileNs;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
@@ -59,7 +60,7 @@ class PoissonQueueIT extends KnownAnswers {
      */
     private long measureOverheadNs() throws Exception {
         return Math.round(
-                metric(runFork("none", OVERHEAD_MEASUREMENT_TIME, OVERHEAD_MEASUREMENT_TIME), "response:p50"));
+                percentileNs(runFork("none", OVERHEAD_MEASUREMENT_TIME, OVERHEAD_MEASUREMENT_TIME), "response", 50));
     }
 
     private ForkResult runFork(final String service, final Duration warmUpTime, final Duration time) throws Exception {
@@ -78,7 +79,7 @@ class PoissonQueueIT extends KnownAnswers {
                 between(lowerBound.meanNs(), upperBound.meanNs())
                         .evaluate("mean, by Lindley's recursion", metric(fork, "response") / NS_PER_MS, note),
                 between((double) lowerBound.percentileNs(P90), (double) upperBound.percentileNs(P90))
-                        .evaluate("p90, by Lindley's recursion", metric(fork, "response:p90") / NS_PER_MS, note));
+                        .evaluate("p90, by Lindley's recursion", percentileNs(fork, "response", 90) / NS_PER_MS, note));
     }
 
     private static Expectation between(final double minNs, final double maxNs) {

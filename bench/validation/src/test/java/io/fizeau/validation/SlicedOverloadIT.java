@@ -1,8 +1,8 @@
 package io.fizeau.validation;
 
-import static io.fizeau.validation.KnownAnswerRun.metric;
 import static io.fizeau.validation.KnownAnswerRun.minScore;
 import static io.fizeau.validation.KnownAnswerRun.onlyFork;
+import static io.fizeau.validation.KnownAnswerRun.percentileNs;
 
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.validation.fault.FaultPlugin;
@@ -35,7 +35,7 @@ class SlicedOverloadIT extends KnownAnswers {
                     openLoop(TRANSPORT + ',' + TCP, 2_000) + " --rounds 1 --skip-tck -- -wi 2 -w 500ms -r 1s",
                     "--plugin=" + plugin.directory());
             final ForkResult fork = onlyFork(run.row("transport", TRANSPORT));
-            final double medianMs = metric(fork, "response:p50") / 1e6;
+            final double medianMs = percentileNs(fork, "response", 50) / 1e6;
             // Message n waits n times the excess of the time per message, which includes the transport's own cost.
             final double messageMs = 1e3 / minScore(fork);
             return List.of(Expectation.betweenWithinPercent(

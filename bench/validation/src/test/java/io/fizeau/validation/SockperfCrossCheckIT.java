@@ -1,6 +1,6 @@
 package io.fizeau.validation;
 
-import static io.fizeau.validation.KnownAnswerRun.metric;
+import static io.fizeau.validation.KnownAnswerRun.percentileNs;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.bench.common.pin.CpuAffinity;
@@ -86,6 +86,11 @@ class SockperfCrossCheckIT extends KnownAnswers {
     }
 
     private double medianRttUs(final String transport) throws Exception {
-        return metric(runOnce(closedLoop(transport), times(DURATION, DURATION)).onlyFork(), "service:p50") / NS_PER_US;
+        return percentileNs(
+                        runOnce(closedLoop(transport), times(DURATION, DURATION))
+                                .onlyFork(),
+                        "service",
+                        50)
+                / NS_PER_US;
     }
 }

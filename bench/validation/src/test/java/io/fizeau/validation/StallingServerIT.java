@@ -1,7 +1,7 @@
 package io.fizeau.validation;
 
-import static io.fizeau.validation.KnownAnswerRun.metric;
 import static io.fizeau.validation.KnownAnswerRun.onlyFork;
+import static io.fizeau.validation.KnownAnswerRun.percentileNs;
 
 import io.fizeau.results.run.ForkResult;
 import java.time.Duration;
@@ -45,9 +45,9 @@ class StallingServerIT extends KnownAnswers {
         final KnownAnswerRun closed =
                 runOnce(closedLoop(TCP), times(PERIOD, CLOSED_LOOP_DURATION) + " -p service=" + SERVICE + ",none");
         final ForkResult baseline = onlyFork(closed.row("service", "none"));
-        final double stalledUs = metric(onlyFork(closed.row("service", SERVICE)), "service:p99") / NS_PER_US;
-        final double baselineUs = metric(baseline, "service:p99") / NS_PER_US;
-        final double rttMs = metric(baseline, "service:p50") / NS_PER_MS;
+        final double stalledUs = percentileNs(onlyFork(closed.row("service", SERVICE)), "service", 99) / NS_PER_US;
+        final double baselineUs = percentileNs(baseline, "service", 99) / NS_PER_US;
+        final double rttMs = percentileNs(baseline, "service", 50) / NS_PER_MS;
         return List.of(
                 evaluateOpenLoop(open, 90, rttMs),
                 evaluateOpenLoop(open, 99, rttMs),
@@ -69,12 +69,12 @@ class StallingServerIT extends KnownAnswers {
 
     private static KnownAnswerOutcome evaluateOpenLoop(
             final ForkResult fork, final double percentile, final double rttMs) {
-        final String label = "response:p" + Expectation.format(percentile, "");
+        final String label = "open p" + Expectation.format(percentile, "");
         final double minMs = expectedMs(percentile);
         // The server first drains the messages that arrived earlier in the stall, and needs at most one RTT for each.
         final double maxMs = minMs + (STALL_MS - minMs) * RATE_PER_SECOND / 1e3 * rttMs;
         return Expectation.between(minMs, maxMs, TOLERANCE_MS, "ms")
                 .withSensitivity(StallSensitivity.LONG_LATENCY)
-                .evaluate(label, metric(fork, label) / NS_PER_MS, "");
+                .evaluate(label, percentileNs(fork, "response", percentile) / NS_PER_MS, "");
     }
 }
