@@ -10,7 +10,6 @@ timeLimit: 10m # for the additional rounds of a run with variants or --precision
 # What is not set here comes from the quick.yaml of a study, or else from the benchmark's @Param annotations.
 perSuite:
   roundtrip: {transports: &transports [tcp-nio, aeron-udp, aeron-ipc], sizes: 32}
-  batch: {transports: *transports, sizes: 32}
   openloop: {transports: *transports, sizes: 32}
   throughput:
     transports: *transports

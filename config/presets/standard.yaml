@@ -7,7 +7,6 @@ timeLimit: 1h
 perSuite:
   roundtrip:
     transports: &transports [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc, uds]
-  batch: {transports: *transports}
   openloop: {transports: *transports}
   throughput:
     transports: *transports

@@ -8,7 +8,6 @@ perSuite:
   roundtrip: &latency
     transports: &transports [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc, uds]
     sizes: &sizes [32, 256, 1024]
-  batch: *latency
   openloop: *latency
   throughput:
     transports: *transports

@@ -9,7 +9,6 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -24,8 +23,6 @@ import org.openjdk.jmh.annotations.State;
  */
 @State(Scope.Thread)
 public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
-    private static final int BATCH_SIZE = 1_000;
-
     /** The transport's spec string. */
     @Param({"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})
     public String transport;
@@ -66,21 +63,5 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     @OutputTimeUnit(TimeUnit.NANOSECONDS)
     public long closed() {
         return loop.recordedRoundTrip();
-    }
-
-    /**
-     * Times a batch of back-to-back round trips, for transports whose RTT is near the clock's resolution. Returns the
-     * last sequence number.
-     */
-    @Benchmark
-    @BenchmarkMode(Mode.AverageTime)
-    @OutputTimeUnit(TimeUnit.NANOSECONDS)
-    @OperationsPerInvocation(BATCH_SIZE)
-    public long closedBatch() {
-        long sequence = 0;
-        for (int i = 0; i < BATCH_SIZE; i++) {
-            sequence = loop.roundTrip();
-        }
-        return sequence;
     }
 }

@@ -92,12 +92,6 @@ public final class TransportSuites implements SuiteProvider {
                 }
             };
 
-    private static final Suite BATCHED = new EchoSuite(SuiteDescriptor.builder(
-                    "batch", "RoundTripBenchmark.closedBatch", "Batched round trips")
-            .primary(Metrics.TIME)
-            .table("Batched round trips: the clock is read once per batch.", SuiteColumn.CPU, SuiteColumn.ALLOCATION)
-            .build());
-
     private static final Suite GOODPUT =
             new LinkSuite(
                     SuiteDescriptor.builder("goodput", "GoodputBenchmark", "Goodput")
@@ -154,7 +148,6 @@ public final class TransportSuites implements SuiteProvider {
     public Map<String, String> summaries() {
         return Map.of(
                 "roundtrip", "round-trip time with one message in flight",
-                "batch", "mean round-trip time, for transports that are too fast to time each message",
                 "openloop", "latency at a fixed rate, free of coordinated omission",
                 "throughput", "one-way messages per second",
                 "security", "latency and throughput with TLS or checksums",
@@ -169,7 +162,6 @@ public final class TransportSuites implements SuiteProvider {
     public List<Suite> suites() {
         return List.of(
                 ROUND_TRIP,
-                BATCHED,
                 OPEN_LOOP,
                 ONE_WAY,
                 RECOVERY,

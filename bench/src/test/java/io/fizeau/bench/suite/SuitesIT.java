@@ -75,18 +75,6 @@ class SuitesIT extends ShortJmhRuns {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void shouldMeasureBatchesOfRoundTrips(final String transport) throws Exception {
-        // Setup is the same as for single round trips. Only the loop differs, so an in-process server is enough.
-        final RunResult result = runSingle(options("RoundTripBenchmark.closedBatch")
-                .forks(NO_FORKS)
-                .param("transport", transport)
-                .param("messageBytes", "256")
-                .param("server", "thread"));
-        assertThat(result.getPrimaryResult().getScore()).isPositive();
-    }
-
-    @ParameterizedTest
-    @MethodSource("kinds")
     void shouldCountThroughputAtReceiver(final String transport) throws Exception {
         final RunResult result = runSingle(options("ThroughputBenchmark.oneWay")
                 .forks(NO_FORKS)

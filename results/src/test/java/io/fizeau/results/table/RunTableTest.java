@@ -91,14 +91,14 @@ class RunTableTest {
             final Map<String, String> params =
                     Map.of("transport", "tcp-nio", "messageBytes", "32", "server", server, "serverCpu", "auto");
             builder.fork(0, RunFolderBuilder.CLOSED, params, "sample", primary);
-            builder.fork(0, "a.b.RoundTripBenchmark.closedBatch", params, "sample", primary);
+            builder.fork(0, "a.b.SecurityBenchmark.closed", params, "sample", primary);
         }
         assertThat(render(builder, OutputFormat.TEXT))
                 .containsSubsequence(
                         "Round trip ",
                         "32 B, server=process\n",
                         "32 B, server=thread\n",
-                        "Batched round trips ",
+                        "Security, round trip ",
                         "32 B, server=thread\n");
     }
 

@@ -182,7 +182,7 @@ class HttpRunIT {
                         .filter(suite -> plan("--url http://127.0.0.1:1 --suites " + suite)
                                         .status()
                                 == ExitStatus.OK))
-                .containsExactlyInAnyOrder("roundtrip", "batch", "openloop", "throughput");
+                .containsExactlyInAnyOrder("roundtrip", "openloop", "throughput");
     }
 
     @ParameterizedTest

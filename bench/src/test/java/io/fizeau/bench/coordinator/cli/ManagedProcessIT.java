@@ -170,7 +170,7 @@ class ManagedProcessIT {
                 .toList();
 
         assertThat(Suites.labels(Suite::needsOnlyEcho)).containsAll(plannedSuites);
-        assertThat(plannedSuites).contains("roundtrip", "batch", "openloop");
+        assertThat(plannedSuites).contains("roundtrip", "openloop");
         assertThat(plan(spec("server {port}"), "--rounds 4").plan()).contains("Not measured", "client-only");
     }
 

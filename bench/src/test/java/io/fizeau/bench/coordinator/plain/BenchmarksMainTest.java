@@ -79,8 +79,8 @@ class BenchmarksMainTest {
             value = {
                 "roundtrip                    | RoundTripBenchmark.closed",
                 "RoundTrip                    | RoundTripBenchmark.closed",
-                "RoundTripBenchmark           | RoundTripBenchmark.closed RoundTripBenchmark.closedBatch",
-                "RoundTripBenchmark -e batch  | RoundTripBenchmark.closed",
+                "SecurityBenchmark            | SecurityBenchmark.closed SecurityBenchmark.oneWay",
+                "SecurityBenchmark -e oneWay  | SecurityBenchmark.closed",
                 "security -e oneWay OpenLoopB | SecurityBenchmark.closed OpenLoopBenchmark.offered"
             })
     void shouldMakeJmhSelectSuitesAndRegularExpressions(String arguments, String benchmarks)

@@ -72,14 +72,15 @@ class PipelineIT {
     @Test
     void shouldCompareTransports() {
         forks.timeNs = row -> row.name().equals("udp") ? 3_000 : 1_000;
+        forks.counters = row -> Map.of(Counter.CLIENT_BUSY, 1.0);
         Experiment experiment = Experiment.ofSuites()
-                .with(SUITES, List.of("batch"))
+                .with(SUITES, List.of("throughput"))
                 .with(TRANSPORTS, List.of("tcp-nio", "udp"))
                 .with(ROUNDS, 4);
 
         assertThat(run(experiment, ExitStatus.OK))
-                .containsPattern("tcp-nio +1.00 us .*baseline")
-                .containsPattern("udp +3.00 us .*3.0x slower");
+                .containsPattern("tcp-nio +1.00M/s .*baseline")
+                .containsPattern("udp +333k/s .*3.0x slower");
         assertRepeatable(Experiment.ofSuites());
     }
 
