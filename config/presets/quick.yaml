@@ -1,7 +1,7 @@
 # The default preset of a run that selects anything. It also supplies whatever another preset omits.
 # To change it, copy it and use --preset FILE. See docs/how-to/experiments.md#presets.
 suites: [roundtrip, openloop, throughput]
-impairedSuites: [losses, goodput, blackout] # the suites of a run with --impair
+impairedSuites: [roundtrip, openloop, throughput, blackout] # the suites of a run with --impair
 rounds: 6 # a verdict needs at least 4
 warmup: 1s # the adaptive warm-up adds up to ten times this
 jmh: -r 1s
@@ -34,21 +34,8 @@ perSuite:
     impair: delay=10ms:rate=20mbit:queue=50k # the queue holds one bandwidth-delay product
     rounds: 4
     jmh: -w 2s -r 8s
-  losses:
-    impair: loss=1%:delay=10ms
-    rounds: 4
-    jmh: &linkOptions -r 5s
-  LossRecoveryBenchmark.offered: # stop-and-wait cannot sustain the rate
-    transports: [tcp-nio, aeron-udp, udp, arq-go-back-n, arq-selective, arq-nak, arq-fec]
-  LossRecoveryBenchmark.closed: # a lost message would stall udp
-    transports: &reliable [tcp-nio, aeron-udp, arq-stop-and-wait, arq-go-back-n, arq-selective, arq-nak, arq-fec]
-  goodput:
-    transports: *reliable
-    impair: loss=1%:delay=10ms:rate=100mbit:queue=256k # the queue holds one bandwidth-delay product
-    rounds: 4
-    jmh: *linkOptions
   blackout:
     transports: [tcp-nio, aeron-udp]
     impair: delay=10ms
     rounds: 4
-    jmh: *linkOptions
+    jmh: -r 5s

@@ -1,8 +1,11 @@
 # How do loss, delay and TCP's settings affect latency, goodput and the recovery from a blackout?
-suites: [losses, goodput, blackout]
+suites: [openloop, roundtrip, throughput, blackout]
+rounds: 4
 transports: [tcp-nio, aeron-udp]
 perSuite:
-  LossRecoveryBenchmark.offered:
+  openloop:
+    sizes: 256
+    rates: 500
     impair:
       - delay=1ms
       - loss=1%:delay=1ms
@@ -10,10 +13,12 @@ perSuite:
       - loss=1%:delay=10ms
       - loss=1%:burst=4:delay=10ms
       - loss=5%:delay=10ms
-  LossRecoveryBenchmark.closed:
+  roundtrip:
+    sizes: 256
     impair: [loss=1%:delay=1ms, loss=1%:delay=10ms]
     jmh: -p rtoMin=200ms,5ms
-  goodput:
+  throughput:
+    sizes: 8KiB
     impair:
       - delay=10ms:rate=100mbit:queue=256k
       - loss=0.1%:delay=10ms:rate=100mbit:queue=256k

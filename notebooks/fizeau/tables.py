@@ -49,12 +49,15 @@ class Data:
     brackets: pd.DataFrame
     folders: dict
 
-    def select_run(self, *suites, run=None, prefer=None, command=None):
+    def select_run(self, *suites, run=None, prefer=None, command=None, metrics=()):
         """Returns a run with results of one of the suites: ``run`` if given, else ``prefer``, else the latest.
 
-        ``command`` produces such a run; the default runs the suites.
+        ``command`` produces such a run; the default runs the suites. If ``metrics`` are given, a row must have one of them.
         """
-        matching = set(self.rows.run[self.rows.suite.isin(suites) & (self.rows.forks_ok > 0)])
+        rows = self.rows[self.rows.suite.isin(suites) & (self.rows.forks_ok > 0)]
+        if metrics:
+            rows = rows.merge(self.metrics.loc[self.metrics.metric.isin(metrics), ["run", "row"]])
+        matching = set(rows.run)
         if run is not None:
             matching &= {run}
         if not matching:

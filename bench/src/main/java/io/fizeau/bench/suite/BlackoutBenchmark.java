@@ -41,7 +41,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 2)
 @Measurement(iterations = 3, time = 4)
-public class BlackoutBenchmark extends ImpairedParams {
+public class BlackoutBenchmark extends ClientServerBenchmark {
     private static final int START_TIME_DIVISOR = 3;
     private static final double NS_PER_MS = 1e6;
     private static final Option<Duration> BLACKOUT_OPTION = Option.duration(
@@ -50,6 +50,10 @@ public class BlackoutBenchmark extends ImpairedParams {
             Duration.ofMillis(1),
             Duration.ofSeconds(10),
             "how long the link drops all packets");
+
+    /** The transport's spec string. */
+    @Param({"tcp-nio", "aeron-udp"})
+    public String transport;
 
     /** The length of each message in bytes, header included. */
     @Param("256")
@@ -83,7 +87,7 @@ public class BlackoutBenchmark extends ImpairedParams {
     public void open(final BenchmarkParams params) {
         final OpenLoopParams openLoopParams = OpenLoopParams.parse(rate, "constant", 1, clientThreads, deadline, 0);
         trial = BlackoutTrial.open(
-                impairedSettings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes),
+                settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes),
                 openLoopParams,
                 OpenLoopParams.maxIterationSeconds(params));
         final LinkClient link = trial.link().orElse(null);

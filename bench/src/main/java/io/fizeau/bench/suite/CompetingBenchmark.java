@@ -7,6 +7,7 @@ import io.fizeau.bench.fork.load.CompetingTcpFlow;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkFinding;
@@ -15,6 +16,7 @@ import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.link.LinkClient;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -41,14 +43,27 @@ import org.openjdk.jmh.runner.IterationType;
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 3)
 @Measurement(iterations = 1, time = 10)
-public class CompetingBenchmark extends BulkStreamState {
+public class CompetingBenchmark extends ClientServerBenchmark {
     /** Two Ethernet frames, which a delayed ACK releases at once. */
     private static final long BURST_BITS = 2 * 1514 * Byte.SIZE;
+
+    /** The transport's spec string. */
+    @Param({"tcp-nio", "aeron-udp"})
+    public String transport;
+
+    /** The length of each message in bytes, header included. */
+    @Param("8192")
+    public int messageBytes;
+
+    /** The send mode: each or batched. */
+    @Param("batched")
+    public String sends;
 
     /** How much longer than JMH's time an iteration may run, until the share has converged. */
     @Param(IterationExtension.DEFAULT_LIMIT)
     public String maxExtension;
 
+    private NetworkStreamTrial trial;
     private LinkClient link;
     private CompetingTcpFlow flow;
     private FlowShares shares;
@@ -61,7 +76,8 @@ public class CompetingBenchmark extends BulkStreamState {
                 .orElseThrow(() -> TransportException.badRequest(
                         "a competing flow requires an emulated link: use ./fizeau run --suites competing"));
         randomizePhase();
-        openStream();
+        trial = NetworkStreamTrial.connect(
+                settings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes));
         try {
             flow = trial.fixture().register(CompetingTcpFlow.connect(link.cubicRoute()));
         } catch (final RuntimeException e) {
@@ -122,6 +138,12 @@ public class CompetingBenchmark extends BulkStreamState {
                         SecondaryMetric.mean(WarmUpMetrics.JIT, Double.NaN, "fraction")))
                 .with(meter.metrics(trial.fixture().protocolCounts().wireBytes()))
                 .publish();
+    }
+
+    /** Closes client and server. */
+    @TearDown(Level.Trial)
+    public void close() {
+        trial.close();
     }
 
     /** Returns why the share may still be moving. It changes only at a loss, so a short period looks converged by mistake. */

@@ -4,20 +4,13 @@ package io.fizeau.bench.suite;
 public enum LinkUse {
     /** The suite measures with or without a link. */
     OPTIONAL,
-    /** The suite measures an impaired link: an emulated one on a single host, or the network between hosts. */
-    REQUIRED,
-    /** The suite also changes the emulated link while it measures, so it cannot run between hosts. */
+    /** The suite changes the emulated link while it measures, so it cannot run between hosts. */
     CONTROLLED,
     /** The suite even replaces the impairment, so {@code --impair} would have no effect. */
     REPLACED;
 
-    /** Returns whether every row crosses a link. */
+    /** Returns whether every row crosses the emulated link. */
     public boolean isRequired() {
         return this != OPTIONAL;
-    }
-
-    /** Returns whether the suite changes the emulated link while it measures. */
-    public boolean isControlled() {
-        return this == CONTROLLED || this == REPLACED;
     }
 }

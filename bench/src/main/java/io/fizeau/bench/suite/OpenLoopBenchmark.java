@@ -1,8 +1,10 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.workload.Workload;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.OpenLoopTrial;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.OpenLoop;
 import io.fizeau.core.settings.SendMode;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -20,6 +22,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * {@link io.fizeau.bench.jmh.LatencyProfiler} reports latencies and message outcomes as secondary results. The
  * baselines are {@code inproc} and the closed loop of {@link RoundTripBenchmark}, which shows how much coordinated
  * omission hides.
+ *
+ * <p>Over a link with random loss, latency includes head-of-line blocking and the effects of congestion control. An iteration
+ * then goes on until enough separate losses lie beyond its p99.
  */
 @State(Scope.Thread)
 public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
@@ -74,6 +79,10 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     @Param("42")
     public long seed;
 
+    /** How much longer than JMH's time an iteration may run, to meet enough of a link's random losses. */
+    @Param(IterationExtension.DEFAULT_LIMIT)
+    public String maxExtension;
+
     private OpenLoop loop;
 
     /**
@@ -85,14 +94,24 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     public void open(final BenchmarkParams params) {
         final OpenLoopParams openLoopParams =
                 OpenLoopParams.parse(rate, arrivals, connections, clientThreads, deadline, seed);
+        final TrialSettings settings = settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes)
+                .withServiceTime(service)
+                .withWorkload(Workload.ofParams(workload, payload));
         trial = OpenLoopTrial.open(
-                settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes)
-                        .withServiceTime(service)
-                        .withWorkload(Workload.ofParams(workload, payload)),
+                settings,
                 openLoopParams,
-                OpenLoopParams.maxIterationSeconds(params),
+                OpenLoopParams.maxIterationSeconds(params)
+                        + (settings.impairment().hasRandomLoss()
+                                ? IterationExtension.limit(maxExtension).toSeconds()
+                                : 0),
                 VERIFIED_MESSAGES);
         loop = trial.loop();
+    }
+
+    @Override
+    public void endIteration() {
+        trial.extendForLosses(maxExtension);
+        super.endIteration();
     }
 
     /** Sends one message at its intended send time and returns its sequence number. */

@@ -1,6 +1,7 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.load.OpenLoop;
 import io.fizeau.bench.fork.recovery.LossPattern;
@@ -57,7 +58,7 @@ import org.openjdk.jmh.runner.IterationType;
         })
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 1, time = 2)
-public class PlantedLossBenchmark extends ImpairedLoopState {
+public class PlantedLossBenchmark extends ClientServerBenchmark {
     private static final int VERIFIED_MESSAGES = 2;
 
     /** The median of five losses tolerates two host stalls. */
@@ -65,6 +66,10 @@ public class PlantedLossBenchmark extends ImpairedLoopState {
 
     /** The change between the halves of an iteration that counts as drift, relative to the recovery time plus one RTT. */
     private static final double MAX_DRIFT = 0.1;
+
+    /** The transport's spec string. */
+    @Param({"tcp-nio", "aeron-udp"})
+    public String transport;
 
     /** The planted loss; see {@link LossPattern}. */
     @Param({"gap", "burst", "tail", "reorder"})
@@ -87,6 +92,7 @@ public class PlantedLossBenchmark extends ImpairedLoopState {
     public String deadline;
 
     private final List<Recovery> recoveries = new ArrayList<>();
+    private BenchmarkFixture fixture;
     private OpenLoop loop;
     private LossPlanter planter;
 
@@ -95,7 +101,8 @@ public class PlantedLossBenchmark extends ImpairedLoopState {
     public void open() {
         final OpenLoopParams params = OpenLoopParams.parse(rate, "constant", 1, "auto", deadline, 0);
         final LossPattern lossPattern = LossPattern.parse(pattern);
-        open(impairedSettings(params.specFor(transport), SendMode.EACH, messageBytes), () -> {
+        fixture = new BenchmarkFixture(settings(params.specFor(transport), SendMode.EACH, messageBytes));
+        try {
             fixture.requireReliable("it would never repair a loss");
             final LinkClient link = fixture.link()
                     .orElseThrow(() -> TransportException.badRequest(
@@ -109,12 +116,22 @@ public class PlantedLossBenchmark extends ImpairedLoopState {
                     messageBytes,
                     fixture.impairment().jitterNs(),
                     params.deadlineNs());
-        });
+            loop.verify(VERIFIED_MESSAGES);
+            fixture.recordConnectionNotes();
+        } catch (final RuntimeException | Error e) {
+            fixture.close();
+            throw e;
+        }
     }
 
-    @Override
-    void verify() {
-        loop.verify(VERIFIED_MESSAGES);
+    /** Verifies the full payload again, then closes client and server. */
+    @TearDown(Level.Trial)
+    public void close() {
+        try {
+            loop.verify(VERIFIED_MESSAGES);
+        } finally {
+            fixture.close();
+        }
     }
 
     /** Forgets the earlier losses. */

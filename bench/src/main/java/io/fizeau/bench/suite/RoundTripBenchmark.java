@@ -2,6 +2,7 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.ClosedLoopTrial;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.load.ClosedLoop;
 import io.fizeau.core.settings.SendMode;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,9 @@ import org.openjdk.jmh.annotations.State;
  *
  * <p>As a closed loop, it suffers from coordinated omission and does not show latency under load. {@code inproc}
  * shows the overhead of the harness itself.
+ *
+ * <p>Over a link with random loss, no later packet reveals a loss, so recovery depends on the RTO. An iteration then goes on
+ * until enough separate losses lie beyond its p99.
  */
 @State(Scope.Thread)
 public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
@@ -43,6 +47,10 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     @Param("none")
     public String service;
 
+    /** How much longer than JMH's time an iteration may run, to meet enough of a link's random losses. */
+    @Param(IterationExtension.DEFAULT_LIMIT)
+    public String maxExtension;
+
     private ClosedLoop loop;
 
     /** Opens client and server, and verifies the full payload of a few messages. */
@@ -52,6 +60,12 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
                 .withServiceTime(service)
                 .withWorkload(Workload.ofParams(workload, payload)));
         loop = trial.loop();
+    }
+
+    @Override
+    public void endIteration() {
+        trial.extendForLosses(maxExtension);
+        super.endIteration();
     }
 
     /**

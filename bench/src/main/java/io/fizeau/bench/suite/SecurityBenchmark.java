@@ -27,7 +27,7 @@ import org.openjdk.jmh.annotations.State;
  * For the handshake cost, see the suite {@code connections}.
  */
 public class SecurityBenchmark extends BaseBenchmark {
-    private static final int BATCH_SIZE = 100;
+    static final int BATCH_SIZE = 100;
 
     /**
      * The parameters shared by both benchmarks.

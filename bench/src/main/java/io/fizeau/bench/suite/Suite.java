@@ -112,6 +112,11 @@ public class Suite {
         return Optional.empty();
     }
 
+    /** Returns what the suite also needs if its link loses packets at random, as {@link #unmetRequirement} does. */
+    public Optional<String> unmetRequirementUnderLoss(final ConfiguredTransport transport) {
+        return Optional.empty();
+    }
+
     /**
      * Validates a row before the run starts.
      *

@@ -19,10 +19,13 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * Measures the maximum one-way throughput.
  *
  * <p>The server counts messages and reports them through cumulative credits, so lost messages do not count.
+ *
+ * <p>Over a link or a network, the secondary results also have the goodput, the bytes on the wire and the models of TCP
+ * ({@link io.fizeau.bench.fork.fixture.NetworkStreamTrial}). On a slow link, JMH's {@code -opi 1} keeps an invocation short.
  */
 @State(Scope.Thread)
 public class ThroughputBenchmark extends TrialBenchmark<ThroughputTrial> {
-    static final int BATCH_SIZE = 1_000;
+    private static final int BATCH_SIZE = 1_000;
 
     /** The transport's spec string. */
     @Param({"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})

@@ -17,7 +17,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The suites that measure the latency, throughput, loss recovery and security overhead of transports. */
 public final class TransportSuites implements SuiteProvider {
@@ -30,7 +29,6 @@ public final class TransportSuites implements SuiteProvider {
 
     private static final SuiteColumn BATCH = SuiteColumn.of("batch", Metrics.BATCH_SIZE);
     private static final SuiteColumn RETRANSMISSIONS = SuiteColumn.of("retransmits", Metrics.RETRANSMISSIONS);
-    private static final SuiteColumn MODEL_RATIO = SuiteColumn.of("/model", Metrics.MODEL_RATIO);
 
     /** Each random loss starts an epoch of the congestion window. The mean of this many epochs is within about 10%. */
     private static final int MEASURED_LOSSES = 30;
@@ -38,18 +36,24 @@ public final class TransportSuites implements SuiteProvider {
     private static final Duration MAX_EPOCH_TIME = Duration.ofSeconds(30);
     /** The messages behind a lost one arrive up to two RTTs late, which must be a small part of a stream's measurement. */
     private static final int MEASURED_ROUND_TRIPS = 30;
+    /** The least time over a link, on which few messages per second may pass. */
+    private static final IterationTimes MIN_LINK_TIMES = new IterationTimes(Duration.ZERO, Duration.ofSeconds(5));
 
     private static final String SECURITY_LEGEND =
             "Security: each row is compared with the same transport without security; overhead: added time per message.";
 
     /** One message in flight; each round trip is timed. */
-    public static final Suite ROUND_TRIP = new EchoSuite(SuiteDescriptor.builder(
-                    "roundtrip", "RoundTripBenchmark.closed", "Round trip")
-            .messageLatency()
-            .diagnosed()
-            .primary(Metrics.P50, Metrics.P99)
-            .table("Round trip: a closed loop with one message in flight.", SuiteColumn.CPU, SuiteColumn.ALLOCATION)
-            .build());
+    public static final Suite ROUND_TRIP =
+            new EchoSuite(SuiteDescriptor.builder("roundtrip", "RoundTripBenchmark.closed", "Round trip")
+                    .messageLatency()
+                    .diagnosed()
+                    .primary(Metrics.P50, Metrics.P99)
+                    .table(
+                            "Round trip: a closed loop with one message in flight.",
+                            SuiteColumn.CPU,
+                            SuiteColumn.ALLOCATION,
+                            RETRANSMISSIONS)
+                    .build());
 
     /** Messages on a schedule; latency is measured from the intended send time. */
     public static final Suite OPEN_LOOP =
@@ -67,7 +71,8 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.of(Metrics.P999),
                             SuiteColumn.of(Metrics.MAX),
                             SuiteColumn.of("lag", Metrics.SCHEDULE_LAG),
-                            SuiteColumn.of(Metrics.MISSING))
+                            SuiteColumn.of(Metrics.MISSING),
+                            RETRANSMISSIONS)
                     .build());
 
     /** One planted loss at a time. */
@@ -75,55 +80,46 @@ public final class TransportSuites implements SuiteProvider {
 
     /** A one-way stream. */
     public static final Suite ONE_WAY =
-            new StreamSuite(SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
-                    .diagnosed()
-                    .primary(Metrics.THROUGHPUT)
-                    .table(
-                            "Throughput: one-way messages, counted at the receiver, or the responses of an HTTP server; MB: 10^6 bytes of payload.",
-                            SuiteColumn.of("rate", Metrics.THROUGHPUT),
-                            SuiteColumn.of(Metrics.BANDWIDTH),
-                            BATCH,
-                            SuiteColumn.CPU,
-                            SuiteColumn.ALLOCATION)
-                    .build()) {
+            new StreamSuite(
+                    SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
+                            .diagnosed()
+                            .primary(Metrics.THROUGHPUT)
+                            .table(
+                                    "Throughput: one-way messages, counted at the receiver, or the responses of an HTTP server; MB: 10^6 bytes of payload."
+                                            + " Over a link, model: the formula for the row's congestion control (pftk for reno); /model: goodput over model;"
+                                            + " wire: bytes on the link per payload byte.",
+                                    SuiteColumn.of("rate", Metrics.THROUGHPUT),
+                                    SuiteColumn.of(Metrics.BANDWIDTH),
+                                    SuiteColumn.of(Metrics.GOODPUT).inAbridgedTable(),
+                                    BATCH,
+                                    SuiteColumn.CPU.inAbridgedTable(),
+                                    SuiteColumn.ALLOCATION,
+                                    SuiteColumn.of("model", Metrics.MODEL_GOODPUT),
+                                    SuiteColumn.of("/model", Metrics.MODEL_RATIO),
+                                    SuiteColumn.of("wire", Metrics.WIRE_BYTES),
+                                    RETRANSMISSIONS,
+                                    SuiteColumn.of("spurious", Metrics.SPURIOUS_RETRANSMISSIONS))
+                            .build(),
+                    1) {
                 @Override
                 public boolean supportsFixedRequest() {
                     return true;
                 }
             };
 
-    private static final Suite GOODPUT =
-            new LinkSuite(
-                    SuiteDescriptor.builder("goodput", "GoodputBenchmark", "Goodput")
-                            .diagnosed()
-                            .primary(Metrics.GOODPUT)
-                            .table(
-                                    "Goodput: payload at the receiver; model: the formula for the row's congestion control (pftk for"
-                                            + " reno); /model: measured over model; wire: bytes on the link per payload byte.",
-                                    SuiteColumn.of("model", Metrics.MODEL_GOODPUT),
-                                    MODEL_RATIO,
-                                    SuiteColumn.of("wire", Metrics.WIRE_BYTES),
-                                    RETRANSMISSIONS,
-                                    SuiteColumn.of("spurious", Metric.descriptive("goodput:spurious", "#")))
-                            .build(),
-                    LinkUse.REQUIRED,
-                    Suite::requireOrderIfReliable) {
-                @Override
-                public IterationTimes linkTimes(final Map<String, String> params) {
-                    return streamTimes(params, 1);
-                }
-            };
-
-    private static final Suite BLACKOUT = new LinkSuite(
-            SuiteDescriptor.builder("blackout", "BlackoutBenchmark", "Blackout")
+    private static final Suite BLACKOUT =
+            new Suite(SuiteDescriptor.builder("blackout", "BlackoutBenchmark", "Blackout")
                     .scenario("blackout")
                     .primary(RECOVERY_TIME, FIRST_DELIVERY)
                     .table(
                             "Blackout: times are measured from the end of the blackout; recovery: until 90 % of the earlier rate.",
                             RETRANSMISSIONS)
-                    .build(),
-            LinkUse.CONTROLLED,
-            any -> Optional.empty());
+                    .build()) {
+                @Override
+                public LinkUse linkUse() {
+                    return LinkUse.CONTROLLED;
+                }
+            };
 
     private static final Suite SECURE_ROUND_TRIP =
             new SlicedSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.closed", "Security, round trip")
@@ -134,13 +130,14 @@ public final class TransportSuites implements SuiteProvider {
                     .table(SECURITY_LEGEND, SuiteColumn.ALLOCATION)
                     .build());
 
-    private static final Suite SECURE_ONE_WAY =
-            new StreamSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")
+    private static final Suite SECURE_ONE_WAY = new StreamSuite(
+            SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")
                     .baseline(DefaultBaseline.WITHOUT_LAYERS)
                     .diagnosed()
                     .primary(Metrics.THROUGHPUT)
                     .table(SECURITY_LEGEND, SuiteColumn.of(Metrics.BANDWIDTH), BATCH, SuiteColumn.ALLOCATION)
-                    .build());
+                    .build(),
+            SecurityBenchmark.BATCH_SIZE);
 
     TransportSuites() {}
 
@@ -149,11 +146,9 @@ public final class TransportSuites implements SuiteProvider {
         return Map.of(
                 "roundtrip", "round-trip time with one message in flight",
                 "openloop", "latency at a fixed rate, free of coordinated omission",
-                "throughput", "one-way messages per second",
+                "throughput", "one-way messages per second, and the goodput over a link",
                 "security", "latency and throughput with TLS or checksums",
                 "recovery", "time to recover one lost packet",
-                "losses", "latency under random packet loss",
-                "goodput", "payload bits per second under packet loss",
                 "competing", "goodput that is left for a TCP flow on the same bottleneck",
                 "blackout", "time until delivery resumes after an outage");
     }
@@ -165,9 +160,6 @@ public final class TransportSuites implements SuiteProvider {
                 OPEN_LOOP,
                 ONE_WAY,
                 RECOVERY,
-                randomLoss("LossRecoveryBenchmark.offered", "Random loss, open loop", LoadModel.OPEN),
-                randomLoss("LossRecoveryBenchmark.closed", "Random loss, closed loop", LoadModel.CLOSED),
-                GOODPUT,
                 new CompetingSuite(),
                 BLACKOUT,
                 SECURE_ROUND_TRIP,
@@ -184,42 +176,8 @@ public final class TransportSuites implements SuiteProvider {
                 link.transferTime(messagesPerOperation * OpenLoopParams.parseLong(params, "messageBytes", 0));
         return new IterationTimes(link.rampUpTime(), link.loadedRoundTrip().multipliedBy(MEASURED_ROUND_TRIPS))
                 .atLeast(new IterationTimes(Duration.ZERO, Collections.min(List.of(epochTime, MAX_EPOCH_TIME))))
-                .atLeast(new IterationTimes(operationTime, operationTime));
-    }
-
-    private static Suite randomLoss(final String benchmark, final String title, final LoadModel loadModel) {
-        final SuiteDescriptor descriptor = SuiteDescriptor.builder("losses", benchmark, title)
-                .messageLatency()
-                .diagnosed()
-                .loop(loadModel)
-                .primary(Metrics.P99, Metrics.P50)
-                .table(
-                        "Random loss: the latency of all messages, with the effects of congestion control.",
-                        SuiteColumn.of(Metrics.P50),
-                        SuiteColumn.of(Metrics.P99),
-                        SuiteColumn.of(Metrics.MAX),
-                        RETRANSMISSIONS)
-                .build();
-        return new LinkSuite(
-                descriptor,
-                LinkUse.REQUIRED,
-                loadModel == LoadModel.CLOSED ? Suite::requireReliable : any -> Optional.empty()) {
-            @Override
-            public boolean needsOnlyEcho() {
-                return true;
-            }
-
-            /** A loss delays the messages of about one RTT, and only every hundredth message lies beyond p99. */
-            @Override
-            public Duration minIterationTime(final Map<String, String> params) {
-                final TrialImpairment impairment = TrialImpairment.of(params, Impairment.NONE);
-                final Duration time =
-                        Duration.ofNanos(100L * LossRecoveryBenchmark.TAIL_EPISODES * impairment.roundTripNs());
-                return impairment.hasRandomLoss()
-                        ? Collections.min(List.of(time, IterationExtension.limit(params)))
-                        : Duration.ZERO;
-            }
-        };
+                .atLeast(new IterationTimes(operationTime, operationTime))
+                .atLeast(MIN_LINK_TIMES);
     }
 
     private static class SlicedSuite extends Suite {
@@ -244,12 +202,37 @@ public final class TransportSuites implements SuiteProvider {
         public boolean needsOnlyEcho() {
             return true;
         }
+
+        @Override
+        public Optional<String> unmetRequirementUnderLoss(final ConfiguredTransport transport) {
+            return descriptor().loop() == LoadModel.CLOSED ? requireReliable(transport) : Optional.empty();
+        }
+
+        @Override
+        public IterationTimes linkTimes(final Map<String, String> params) {
+            return LinkModel.of(params).impairment().isNone()
+                    ? IterationTimes.ZERO
+                    : super.linkTimes(params).atLeast(MIN_LINK_TIMES);
+        }
+
+        /** A loss delays the messages of about one RTT, and only every hundredth message lies beyond p99. */
+        @Override
+        public Duration minIterationTime(final Map<String, String> params) {
+            final TrialImpairment impairment = TrialImpairment.of(params, Impairment.NONE);
+            final Duration time = Duration.ofNanos(100L * IterationExtension.TAIL_EPISODES * impairment.roundTripNs());
+            return impairment.hasRandomLoss()
+                    ? Collections.min(List.of(time, IterationExtension.limit(params)))
+                    : Duration.ZERO;
+        }
     }
 
     private static class StreamSuite extends SlicedSuite {
+        /** The messages of one invocation over a link. */
+        private final int messagesPerOperation;
 
-        StreamSuite(final SuiteDescriptor descriptor) {
+        StreamSuite(final SuiteDescriptor descriptor, final int messagesPerOperation) {
             super(descriptor);
+            this.messagesPerOperation = messagesPerOperation;
         }
 
         @Override
@@ -259,32 +242,7 @@ public final class TransportSuites implements SuiteProvider {
 
         @Override
         public IterationTimes linkTimes(final Map<String, String> params) {
-            return streamTimes(params, ThroughputBenchmark.BATCH_SIZE);
-        }
-    }
-
-    private static class LinkSuite extends Suite {
-
-        private final LinkUse linkUse;
-        private final Function<ConfiguredTransport, Optional<String>> requirement;
-
-        LinkSuite(
-                final SuiteDescriptor descriptor,
-                final LinkUse linkUse,
-                final Function<ConfiguredTransport, Optional<String>> requirement) {
-            super(descriptor);
-            this.linkUse = linkUse;
-            this.requirement = requirement;
-        }
-
-        @Override
-        public LinkUse linkUse() {
-            return linkUse;
-        }
-
-        @Override
-        public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
-            return requirement.apply(transport);
+            return streamTimes(params, messagesPerOperation);
         }
     }
 }

@@ -35,6 +35,7 @@ final class ImpairedRun {
                 .include(args[1])
                 .addProfiler(LatencyProfiler.class)
                 .forks(1)
+                .operationsPerInvocation(1)
                 .warmupIterations(0)
                 .measurementIterations(1)
                 .measurementTime(TimeValue.milliseconds(Long.parseLong(args[3])))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,13 +12,14 @@ import org.junit.jupiter.api.Test;
 /** Runs shortened impaired-link suites over a TUN device in a network namespace. */
 @Tag("known-answer")
 class ImpairedSuitesIT extends ImpairedJmhRuns {
+    private static final String SMALL = "messageBytes=256";
     private static final String NO_EXTENSION = "maxExtension=0s";
 
     @Test
     void shouldGoOnUntilEnoughLossesLieBeyondP99() throws Exception {
-        run("LossRecoveryBenchmark.closed", 100, "transport=arq-selective", "impair=loss=2%:delay=1ms:seed=42");
+        run("RoundTripBenchmark.closed", 100, "transport=arq-selective", SMALL, "impair=loss=2%:delay=1ms:seed=42");
 
-        assertThat(linkLosses()).isGreaterThan(LossRecoveryBenchmark.TAIL_EPISODES);
+        assertThat(linkLosses()).isGreaterThan(IterationExtension.TAIL_EPISODES);
         assertThat(rows.get("service:p99"))
                 .as("reported only if ten episodes support it")
                 .isPositive();
@@ -26,12 +28,13 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     @Test
     void shouldMeasureTcpLossRecovery() throws Exception {
         run(
-                "LossRecoveryBenchmark.offered",
+                "OpenLoopBenchmark.offered",
                 2_000,
                 "transport=tcp-nio",
                 "impair=loss=5%:delay=1ms:seed=42",
                 "congestion=cubic",
                 "rate=500",
+                SMALL,
                 NO_EXTENSION);
 
         assertThat(linkLosses()).isPositive();
@@ -49,10 +52,11 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     @Test
     void shouldMeasureAeronLossRecovery() throws Exception {
         run(
-                "LossRecoveryBenchmark.closed",
+                "RoundTripBenchmark.closed",
                 2_000,
                 "transport=aeron-udp",
                 "impair=loss=5%:delay=1ms:seed=42",
+                SMALL,
                 NO_EXTENSION);
 
         assertThat(linkLosses()).isPositive();
@@ -69,10 +73,12 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     @Test
     void shouldReportArqCounters() throws Exception {
         run(
-                "LossRecoveryBenchmark.offered",
+                "OpenLoopBenchmark.offered",
                 2_000,
                 "transport=arq-selective",
                 "impair=loss=5%:delay=1ms:seed=42",
+                "rate=500",
+                SMALL,
                 NO_EXTENSION);
 
         assertThat(linkLosses()).isPositive();
@@ -86,7 +92,14 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     @Tag("alone")
     @Test
     void shouldReportLowWireOverheadWithoutLoss() throws Exception {
-        run("GoodputBenchmark.oneWay", 2_000, "transport=tcp-nio", "impair=delay=1ms", "congestion=reno");
+        run(
+                "ThroughputBenchmark.oneWay",
+                2_000,
+                "transport=tcp-nio",
+                "impair=delay=1ms",
+                "congestion=reno",
+                "messageBytes=8192",
+                "sends=batched");
 
         assertThat(linkLosses()).isZero();
         assertThat(rows.get("goodput")).isPositive();
@@ -99,16 +112,18 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     @Test
     void shouldCompareGoodputWithModel() throws Exception {
         run(
-                "GoodputBenchmark.oneWay",
+                "ThroughputBenchmark.oneWay",
                 5_000,
                 "transport=tcp-nio",
                 "impair=loss=1%:delay=10ms:seed=42",
-                "congestion=reno");
+                "congestion=reno",
+                "messageBytes=8192",
+                "sends=batched");
 
-        assertThat(rows.get("goodput:retransmissions")).isGreaterThan(15);
+        assertThat(rows.get("retransmissions")).isGreaterThan(15);
 
-        assertThat(rows.get("goodput:lost")).isZero();
-        assertThat(rows).containsKeys("model:mathis", "model:pftk", "goodput:spurious");
+        assertThat(rows.get("lost")).isZero();
+        assertThat(rows).containsKeys("model:mathis", "model:pftk", "retransmissions:spurious");
         assertThat(rows.get("goodput")).isBetween(rows.get("model:mathis") / 10, rows.get("model:mathis") * 10);
     }
 

@@ -118,7 +118,8 @@ class SuitesIT extends ShortJmhRuns {
 
     @Test
     void shouldReportMissingLinkWithOneLineError() {
-        assertThatThrownBy(() -> new Runner(options("LossRecoveryBenchmark.closed")
+        assertThatThrownBy(() -> new Runner(options("RoundTripBenchmark.closed")
+                                .param("messageBytes", "32")
                                 .param("transport", "tcp-nio")
                                 .param("impair", "loss=1%:delay=1ms")
                                 .build())
@@ -132,18 +133,6 @@ class SuitesIT extends ShortJmhRuns {
                         .run())
                 .satisfies(
                         thrown -> assertThat(deepestMessage(thrown)).contains("a blackout requires an emulated link"));
-    }
-
-    @Test
-    void shouldRunImpairedSuitesOverPlainLoopback() throws Exception {
-        for (final String transport : List.of("tcp-nio", "aeron-udp")) {
-            final RunResult result = run("GoodputBenchmark.oneWay", transport, 8192);
-            assertThat(secondary(result, "goodput")).isPositive();
-            assertThat(secondary(result, "goodput:lost")).isZero();
-            // The flow never drains, and here the socket buffers outweigh the headers. ImpairedSuitesIT checks the
-            // value.
-            assertThat(secondary(result, "wire:perPayloadByte")).isPositive();
-        }
     }
 
     @Test

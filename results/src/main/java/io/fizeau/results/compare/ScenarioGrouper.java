@@ -160,6 +160,9 @@ final class ScenarioGrouper {
     private Stream<Scenario> scenariosOfSuite(final SuiteDescriptor suite, final Map<RowKey, List<Row>> groups) {
         final Set<String> titleParameters =
                 new LinkedHashSet<>(List.of(SIZE_PARAM, RATE_PARAM, IMPAIR_PARAM, SuiteDescriptor.TRANSPORT));
+        if (groups.keySet().stream().allMatch(key -> key.param(IMPAIR_PARAM).equals(SuiteDescriptor.NONE))) {
+            titleParameters.remove(IMPAIR_PARAM);
+        }
         titleParameters.addAll(suite.scenarioParameters());
         LinkParameter.TCP_SETTINGS.stream()
                 .filter(name -> groups.keySet().stream()

@@ -6,6 +6,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,6 +33,7 @@ public final class ForkMetrics {
     /** The minimum number of samples beyond a percentile. With fewer samples, the percentile is marked as uncertain. */
     static final int MIN_TAIL_SAMPLES = 10;
 
+    private static final double BYTES_PER_MBIT = 1e6 / Byte.SIZE;
     private static final String SAMPLE_TIME_MODE = "sample";
 
     private ForkMetrics() {}
@@ -85,9 +87,15 @@ public final class ForkMetrics {
         return (samples.count() > 0 ? samples.mean() : score(fork)) * nsPerUnit(fork);
     }
 
-    /** Returns the throughput in operations per second, or NaN if the score is not a rate. */
+    /**
+     * Returns the throughput in operations per second, or NaN if the score is not a rate. A stream over a network has the rate of
+     * its goodput, because JMH's iteration may end while the receiver holds back messages for a retransmission.
+     */
     public static double throughputPerSecond(final ForkResult fork) {
-        return score(fork) * opsPerSecond(unit(fork));
+        final double goodputPerSecond = secondary(fork, Metrics.GOODPUT.id())
+                * BYTES_PER_MBIT
+                / fork.entry().key().messageBytes();
+        return Double.isNaN(goodputPerSecond) ? score(fork) * opsPerSecond(unit(fork)) : goodputPerSecond;
     }
 
     /**

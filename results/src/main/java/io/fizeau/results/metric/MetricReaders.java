@@ -45,7 +45,6 @@ public final class MetricReaders {
                 fork -> ForkMetrics.throughputPerSecond(fork) * row.key().messageBytes() / BYTES_PER_MB;
             case "batchBytes" -> MetricReaders::batchBytes;
             case "missing" -> OpenLoopMetrics::missingCount;
-            case "retransmissions" -> MetricReaders::retransmissions;
             case "model:goodput" -> modelValue(row);
             case "model:ratio" -> modelRatio(row);
             default -> secondary(id, metric.unit());
@@ -74,20 +73,6 @@ public final class MetricReaders {
     private static double batchBytes(final ForkResult fork) {
         final String bytes = fork.note("clientBatchBytes");
         return bytes.matches("\\d{1,18}") ? Long.parseLong(bytes) : Double.NaN;
-    }
-
-    private static double retransmissions(final ForkResult fork) {
-        return Stream.of(
-                        List.of("goodput:retransmissions"),
-                        List.of("tcp:RetransSegs"),
-                        List.of("datagrams.client:retransmitted", "datagrams.server:retransmitted"),
-                        List.of("aeron.client:retransmits", "aeron.server:retransmits"))
-                .filter(labels -> fork.secondary(labels.get(0)).isPresent())
-                .findFirst()
-                .map(labels -> labels.stream()
-                        .mapToDouble(label -> ForkMetrics.count(fork, label))
-                        .sum())
-                .orElse(Double.NaN);
     }
 
     /** Returns the name of the goodput model that applies to a row, such as {@code pftk}; empty if none does. */

@@ -41,7 +41,7 @@ public final class Metrics {
     /** Derived: JMH's average time per operation. */
     public static final Metric TIME = lowerIsBetter("time", "time per operation", NS);
 
-    /** Derived: JMH's operations per second. */
+    /** Derived: JMH's operations per second, or the messages per second of the {@link #GOODPUT} if a fork reports one. */
     public static final Metric THROUGHPUT = higherIsBetter("throughput", "throughput", "1/s");
 
     /** Derived: the send rate of an open loop. It follows the offered rate, so higher is not better. */
@@ -60,8 +60,11 @@ public final class Metrics {
     public static final Metric SCHEDULE_LAG =
             descriptive("scheduleLag:p99", NS).withAggregation(Aggregation.GEOMETRIC_MEAN);
 
-    /** Derived: the retransmissions that the protocol, TCP or the media drivers report. */
+    /** The TCP segments, datagrams or Aeron frames that client and server retransmitted over a link or between hosts. */
     public static final Metric RETRANSMISSIONS = descriptive("retransmissions", "#");
+
+    /** The {@link #RETRANSMISSIONS} that the receiver did not need. */
+    public static final Metric SPURIOUS_RETRANSMISSIONS = descriptive("retransmissions:spurious", "#");
 
     /** Derived: the goodput that the model of the row's congestion control predicts. */
     public static final Metric MODEL_GOODPUT = descriptive("model:goodput", MBIT);
@@ -136,8 +139,7 @@ public final class Metrics {
                             JVM_ALLOCATION,
                             WIRE_BYTES,
                             total("lost"),
-                            total("messages:lost"),
-                            total("goodput:lost")),
+                            total("messages:lost")),
                     Stream.concat(
                                     DISTRIBUTIONS.stream(),
                                     Stream.of(SizeClass.values()).map(SizeClass::id))

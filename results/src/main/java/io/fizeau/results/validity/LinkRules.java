@@ -21,12 +21,13 @@ final class LinkRules {
 
     /** Returns whether any fork of the row ran over an impaired link. */
     static boolean isImpaired(final Row row) {
-        return row.forks().stream().anyMatch(fork -> !NO_IMPAIRMENT.contains(fork.note("impairment")));
+        return row.forks().stream().anyMatch(fork -> !NO_IMPAIRMENT.contains(fork.note("impairment")))
+                || !NO_IMPAIRMENT.contains(row.key().param("impair"));
     }
 
     static Stream<Finding> findings(final Run run, final Row row) {
         final List<ForkResult> emulatedForks = row.successfulForks().stream()
-                .filter(fork -> fork.entry().notes().containsKey("link"))
+                .filter(fork -> fork.entry().notes().containsKey("link") || !Double.isNaN(faultyForks(fork)))
                 .toList();
         final String impairment = row.key().param("impair");
         final long overrunCount = emulatedForks.stream()
@@ -70,6 +71,12 @@ final class LinkRules {
     }
 
     private static Stream<Finding> fault(final Row row, final ForkResult fork) {
+        if (!Double.isNaN(faultyForks(fork))) {
+            return faultyForks(fork) > 0
+                    ? Stream.of(
+                            Finding.invalid(FindingKind.LINK_FAULT, "link fault", "the emulated link was inaccurate"))
+                    : Stream.empty();
+        }
         final String detail = fork.entry().notes().getOrDefault("link.verdict", "no report");
         return switch (fork.note("link.status")) {
             case "OK" -> Stream.empty();
@@ -84,6 +91,14 @@ final class LinkRules {
             default ->
                 Stream.of(Finding.invalid(FindingKind.LINK_FAULT, "link fault", "emulated link: {detail}", detail));
         };
+    }
+
+    /** JMH stores only the sum over the row's forks. */
+    private static double faultyForks(final ForkResult fork) {
+        return fork.result()
+                .flatMap(result -> result.secondary(LinkLoad.FAULTY_FORKS.id()))
+                .map(metric -> metric.score())
+                .orElse(Double.NaN);
     }
 
     /** One stall can dominate the mean delay of a fork with few packets. Such a fork widens the interval, like any outlier. */

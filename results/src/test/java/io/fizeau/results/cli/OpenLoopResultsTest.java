@@ -139,7 +139,7 @@ class OpenLoopResultsTest {
         builder.transport("aeron-udp", "spinning")
                 .overLink(
                         0,
-                        "GoodputBenchmark.stream",
+                        "ThroughputBenchmark.oneWay",
                         Map.of("transport", "aeron-udp", "impair", "delay=10ms"),
                         Map.of(
                                 "goodput",

@@ -132,12 +132,12 @@ class RunEvaluationTest {
         for (String variant : List.of("g1", "zgc")) {
             run.variant(variant).put("transport", "tcp-nio");
             for (String congestion : List.of("bbr", "cubic")) {
-                run.row(suite("GoodputBenchmark"), Map.of("variant", variant, "congestion", congestion), 1);
+                run.row(suite("ThroughputBenchmark.oneWay"), Map.of("variant", variant, "congestion", congestion), 1);
             }
         }
         run.variant("aeron").put("transport", "aeron-udp");
         run.row(
-                suite("GoodputBenchmark"),
+                suite("ThroughputBenchmark.oneWay"),
                 Map.of("variant", "aeron", "transport", "aeron-udp", "congestion", "host"),
                 1);
 

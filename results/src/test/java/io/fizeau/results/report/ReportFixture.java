@@ -45,7 +45,7 @@ final class ReportFixture {
         for (final String loss : new String[] {"0.1%", "1%"}) {
             builder.overLink(
                     0,
-                    "GoodputBenchmark.oneWay",
+                    "ThroughputBenchmark.oneWay",
                     Map.of("transport", "tcp-nio", "impair", "loss=" + loss + ":delay=5ms", "messageBytes", "1024"),
                     Map.of("goodput", loss.equals("1%") ? 7.1 : 22.4, "model:mathis", 10.0, "model:pftk", 9.0));
         }

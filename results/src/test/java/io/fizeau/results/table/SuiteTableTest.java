@@ -29,16 +29,19 @@ class SuiteTableTest {
     }
 
     @Test
-    void shouldShowTheGoodputModelOnlyForItsCongestionControl() {
+    void shouldShowTheRateOfTheGoodputAndOnlyTheModelOfItsCongestionControl() {
         for (String congestion : List.of("reno", "bbr")) {
             builder.overLink(
                     0,
-                    "GoodputBenchmark.oneWay",
+                    "ThroughputBenchmark.oneWay",
                     link("loss=1%", congestion),
                     Map.of("goodput", 14.0, "model:pftk", 7.0));
         }
 
-        assertThat(text()).contains("tcp-nio reno 14.0 Mbit/s 7.00 Mbit/s pftk 2.00 ", "tcp-nio bbr 14.0 Mbit/s - - ");
+        assertThat(text())
+                .contains(
+                        "tcp-nio reno 1750/s 1.75 MB/s 14.0 Mbit/s 7.00 Mbit/s pftk 2.00 ",
+                        "tcp-nio bbr 1750/s 1.75 MB/s 14.0 Mbit/s - - ");
     }
 
     @Test
@@ -108,6 +111,6 @@ class SuiteTableTest {
     }
 
     private static Map<String, String> link(String impair, String congestion) {
-        return Map.of("transport", "tcp-nio", "impair", impair, "congestion", congestion);
+        return Map.of("transport", "tcp-nio", "impair", impair, "congestion", congestion, "messageBytes", "1000");
     }
 }

@@ -66,6 +66,22 @@ public final class EmulatedRunLink implements RunLink {
     }
 
     /**
+     * Opens an emulator, which the caller must close. Its later errors go to standard error.
+     *
+     * @throws TransportException if it fails to start, or a row's offered rate exceeds its capacity.
+     */
+    public static EmulatedRunLink open(final LinkRequirements requirements, final LinkKind kind) {
+        final Link link = kind.open();
+        try {
+            return new EmulatedRunLink(
+                    requirements, kind, link, error -> System.err.println("fizeau: link error: " + error));
+        } catch (final RuntimeException | Error e) {
+            link.close();
+            throw e;
+        }
+    }
+
+    /**
      * Derives the seed of a round. The seeds of different rounds are uncorrelated, and even the first round's seed
      * differs from {@code seed}.
      *

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.plain;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.coordinator.runner.BundledPlugins;
 import io.fizeau.bench.coordinator.runner.Plugin;
 import io.fizeau.bench.jmh.LatencyProfiler;
@@ -13,6 +14,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.openjdk.jmh.Main;
 import org.openjdk.jmh.results.RunResult;
@@ -96,6 +98,27 @@ public final class BenchmarksMain {
         if (args.stream().noneMatch(arg -> arg.startsWith(LatencyProfiler.class.getName()))) {
             jmhArgs.addAll(List.of("-prof", LatencyProfiler.class.getName()));
         }
+        final Optional<JmhLink> link = JmhLink.of(selection.rows());
+        if (link.isEmpty()) {
+            return run(selection, jmhArgs, options, out, err);
+        }
+        if (link.get().needsNamespace()) {
+            return JmhLink.relaunch(args);
+        }
+        jmhArgs.addAll(List.of("-prof", LinkProfiler.class.getName()));
+        final RunLink openLink = link.get().open();
+        try (openLink) {
+            return run(selection, jmhArgs, options, out, err);
+        }
+    }
+
+    private static int run(
+            final JmhSelection selection,
+            final List<String> jmhArgs,
+            final CommandLineOptions options,
+            final PrintStream out,
+            final PrintStream err)
+            throws CommandLineOptionException, IOException, RunnerException {
         selection.describe().forEach(err::println);
         if (needsJmhOutput(options)) {
             new Runner(withBundledPlugins(parse(jmhArgs))).run();

@@ -1,12 +1,22 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.BenchmarkEntries;
+import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.run.DeclaredServerOptions;
+import io.fizeau.transports.link.impair.Impairment;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -94,69 +104,115 @@ final class JmhSelection {
         return selecting;
     }
 
-    /** Returns the arguments that shorten a run which selects no message size. */
+    /** Returns the arguments that shorten a run which selects no message size, and that suit an impaired link. */
     List<String> defaultArguments() {
-        return reducedSizes()
-                .map(sizes -> List.of("-p", SIZE_PARAM + '=' + sizes.get(0)))
-                .orElse(List.of());
+        final List<String> arguments = new ArrayList<>();
+        for (final String name : List.of(SIZE_PARAM, Params.TRANSPORT)) {
+            reducedValues(name)
+                    .ifPresent(values -> arguments.addAll(List.of("-p", name + '=' + String.join(",", values))));
+        }
+        final List<Suite> batchedSuites = entries.stream()
+                .filter(entry -> entry.getOperationsPerInvocation().hasValue())
+                .map(entry -> Suites.forPlanning(entry.getUsername()))
+                .toList();
+        // A batch could outlast the iteration. Only this benchmark takes its batch size from JMH.
+        if (isImpaired()
+                && !options.getOperationsPerInvocation().hasValue()
+                && batchedSuites.equals(List.of(TransportSuites.ONE_WAY))) {
+            arguments.addAll(List.of("-opi", "1"));
+        }
+        return arguments;
     }
 
     /** Returns the lines that announce the run. */
     List<String> describe() {
         final long seconds = entries.stream()
-                        .mapToLong(entry -> rowCount(entry) * rowTimeMs(entry))
+                        .mapToLong(entry -> rows(entry).size() * rowTimeMs(entry))
                         .sum()
                 / 1_000;
         final List<String> lines = new ArrayList<>();
-        lines.add("Measuring " + NumberFormats.pluralize(rowCount(), "row") + ", for at least "
+        lines.add("Measuring " + NumberFormats.pluralize(rows().size(), "row") + ", for at least "
                 + (seconds < 180 ? Math.max(1, seconds) + " s." : seconds / 60 + " min."));
-        reducedSizes()
+        sharedDefaults(SIZE_PARAM)
+                .filter(sizes -> sizes.size() > 1)
                 .ifPresent(sizes -> lines.add("For other sizes than " + sizes.get(0) + " B, add -p " + SIZE_PARAM + '='
                         + String.join(",", sizes) + '.'));
         return lines;
     }
 
-    /** Returns the number of combinations of benchmark and parameter values. */
-    int rowCount() {
-        return entries.stream().mapToInt(this::rowCount).sum();
+    /** Returns all combinations of benchmark and parameter values. */
+    List<PlannedRow> rows() {
+        return entries.stream().flatMap(entry -> rows(entry).stream()).toList();
     }
 
     /** Returns the parameters of a selected benchmark that have several values. */
     List<String> varyingParams(final String benchmark) {
         return entries.stream()
                 .filter(entry -> entry.getUsername().equals(benchmark))
-                .flatMap(entry -> params(entry).keySet().stream().filter(name -> valueCount(entry, name) > 1))
+                .flatMap(entry -> params(entry).keySet().stream()
+                        .filter(name -> values(entry, name).size() > 1))
                 .toList();
+    }
+
+    private boolean isImpaired() {
+        return options.getParameter(Params.IMPAIR).orElse(List.of()).stream()
+                .anyMatch(text -> !Impairment.parse(text).isNone());
+    }
+
+    /** Returns the defaults that are measured, if they are not all: the first size, and the transports that a link can carry. */
+    private Optional<List<String>> reducedValues(final String name) {
+        return switch (name) {
+            case SIZE_PARAM ->
+                sharedDefaults(name).filter(sizes -> sizes.size() > 1).map(sizes -> sizes.subList(0, 1));
+            case Params.TRANSPORT ->
+                sharedDefaults(name)
+                        .filter(specs -> isImpaired())
+                        .map(specs -> specs.stream()
+                                .filter(spec -> Transports.installed()
+                                        .resolve(spec)
+                                        .guarantees()
+                                        .has(Guarantee.CROSSES_HOSTS))
+                                .toList())
+                        .filter(specs -> !specs.isEmpty());
+            default -> Optional.empty();
+        };
     }
 
     /**
-     * Returns the default sizes of which only the first is measured. JMH's {@code -p} applies to all benchmarks, so
-     * they must have the same defaults.
+     * Returns the defaults of a parameter that the user has not set. JMH's {@code -p} applies to all benchmarks, so they must
+     * have the same defaults.
      */
-    private Optional<List<String>> reducedSizes() {
+    private Optional<List<String>> sharedDefaults(final String name) {
         final List<List<String>> defaults = entries.stream()
-                .filter(entry -> params(entry).containsKey(SIZE_PARAM))
-                .map(entry -> defaultValues(entry, SIZE_PARAM))
+                .filter(entry -> params(entry).containsKey(name))
+                .map(entry -> defaultValues(entry, name))
                 .distinct()
                 .toList();
-        final boolean isReduced = !options.getParameter(SIZE_PARAM).hasValue()
-                && defaults.size() == 1
-                && defaults.get(0).size() > 1;
-        return isReduced ? Optional.of(defaults.get(0)) : Optional.empty();
+        return !options.getParameter(name).hasValue() && defaults.size() == 1
+                ? Optional.of(defaults.get(0))
+                : Optional.empty();
     }
 
-    private int rowCount(final BenchmarkListEntry entry) {
-        return params(entry).keySet().stream()
-                .mapToInt(name -> valueCount(entry, name))
-                .reduce(1, Math::multiplyExact);
-    }
-
-    private int valueCount(final BenchmarkListEntry entry, final String name) {
-        if (name.equals(SIZE_PARAM) && reducedSizes().isPresent()) {
-            return 1;
+    private List<PlannedRow> rows(final BenchmarkListEntry entry) {
+        List<Map<String, String>> combinations = List.of(Map.of());
+        for (final String name : params(entry).keySet()) {
+            final List<Map<String, String>> extended = new ArrayList<>();
+            for (final Map<String, String> combination : combinations) {
+                for (final String value : values(entry, name)) {
+                    final Map<String, String> copy = new HashMap<>(combination);
+                    copy.put(name, value);
+                    extended.add(copy);
+                }
+            }
+            combinations = extended;
         }
-        final Collection<String> values = options.getParameter(name).orElse(defaultValues(entry, name));
-        return values.size();
+        return combinations.stream()
+                .map(values -> TransportRows.of(entry.getUsername(), values, "", 1, DeclaredServerOptions.NONE))
+                .toList();
+    }
+
+    private Collection<String> values(final BenchmarkListEntry entry, final String name) {
+        return options.getParameter(name).orElse(reducedValues(name).orElse(defaultValues(entry, name)));
     }
 
     private long rowTimeMs(final BenchmarkListEntry entry) {

@@ -21,6 +21,7 @@ final class RowProgressFormat implements OutputFormat {
 
     private final JmhSelection selection;
     private final PrintStream err;
+    private final StringBuilder unfinishedLine = new StringBuilder();
     private int startedCount; // written by the thread that runs JMH
 
     RowProgressFormat(final JmhSelection selection, final PrintStream err) {
@@ -37,7 +38,7 @@ final class RowProgressFormat implements OutputFormat {
     public void startBenchmark(final BenchmarkParams params) {
         startedCount++;
         final StringJoiner line = new StringJoiner(" ");
-        line.add("[" + startedCount + '/' + selection.rowCount() + ']');
+        line.add("[" + startedCount + '/' + selection.rows().size() + ']');
         line.add(new RowKey(params.getBenchmark(), Map.of()).simpleName());
         selection.varyingParams(params.getBenchmark()).forEach(name -> line.add(name + '=' + params.getParam(name)));
         err.println(line);
@@ -45,7 +46,9 @@ final class RowProgressFormat implements OutputFormat {
 
     @Override
     public void println(final String text) {
-        text.lines()
+        final String lines = unfinishedLine.append(text).toString();
+        unfinishedLine.setLength(0);
+        lines.lines()
                 .filter(line -> !line.isBlank() && !STACK_FRAME.matcher(line).lookingAt())
                 .filter(line -> !line.startsWith(COMMENT) || line.startsWith(WARNING))
                 .forEach(err::println);
@@ -53,7 +56,7 @@ final class RowProgressFormat implements OutputFormat {
 
     @Override
     public void print(final String text) {
-        println(text);
+        unfinishedLine.append(text);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -96,10 +97,11 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
      * Selects the named link, or else the first available one that supports all rows.
      *
      * @param name the link that the user selected, or empty.
+     * @param linkAvailability see {@link HostCapabilities#linkAvailability()}.
      * @return the link kind; empty if no row needs a link.
      * @throws TransportException if no link qualifies. The message gives the reason for each.
      */
-    public Optional<LinkKind> choose(final String name, final HostCapabilities host) {
+    public Optional<LinkKind> choose(final String name, final Function<LinkKind, Availability> linkAvailability) {
         if (!needsLink()) {
             if (isCaptured) {
                 throw TransportException.badRequest(
@@ -117,7 +119,7 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
         rows.forEach(LinkRequirements::hasSlowStartAfterIdle);
         final List<String> reasons = new ArrayList<>();
         for (final LinkKind kind : name.isEmpty() ? linksByPreference() : List.of(Links.named(name))) {
-            final Optional<String> reason = unsupportedReason(kind, host);
+            final Optional<String> reason = unsupportedReason(kind, linkAvailability);
             if (reason.isEmpty()) {
                 return Optional.of(kind);
             }
@@ -140,7 +142,8 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
                 : Links.all();
     }
 
-    private Optional<String> unsupportedReason(final LinkKind kind, final HostCapabilities host) {
+    private Optional<String> unsupportedReason(
+            final LinkKind kind, final Function<LinkKind, Availability> linkAvailability) {
         if (!kind.connectsClusters() && rows.stream().anyMatch(row -> TransportRows.isCluster(row) && usesLink(row))) {
             return Optional.of("it cannot connect the nodes of a cluster");
         }
@@ -162,7 +165,7 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
         if (rowReason.isPresent()) {
             return rowReason;
         }
-        final Availability availability = host.linkAvailability().apply(kind);
+        final Availability availability = linkAvailability.apply(kind);
         return availability.isAvailable() ? Optional.empty() : Optional.of(availability.reason());
     }
 }

@@ -111,7 +111,7 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                     "-p serverCpu cannot be combined with " + hostOptions + " in " + suite
                             + ": its remote servers are not pinned");
             rejectIf(
-                    request.usesHosts() && benchmark.linkUse().isControlled(),
+                    request.usesHosts() && benchmark.linkUse().isRequired(),
                     "hosts",
                     suite + " cannot be combined with " + hostOptions + ": it needs an emulated link");
             rejectIf(benchmark.has(Params.VARIANT), "suites", suite + " has a parameter 'variant', which is reserved");

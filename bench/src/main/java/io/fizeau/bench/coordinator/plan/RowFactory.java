@@ -273,11 +273,21 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         if (transport.managedProcess().isPresent() && !benchmark.has(Params.SERVER)) {
             return skip(transport, benchmark.suiteName() + " starts its own servers, without a managed process");
         }
-        final Optional<String> requirement = benchmark.suite().unmetRequirement(transport);
+        final Optional<String> requirement = benchmark
+                .suite()
+                .unmetRequirement(transport)
+                .or(() -> hasRandomLoss(benchmark)
+                        ? benchmark.suite().unmetRequirementUnderLoss(transport)
+                        : Optional.empty());
         return requirement.isEmpty()
                 || skip(
                         transport,
                         benchmark.suiteName() + " (" + benchmark.methodName() + ") needs " + requirement.get());
+    }
+
+    private boolean hasRandomLoss(final SelectedBenchmark benchmark) {
+        return linkParams(benchmark).stream()
+                .anyMatch(link -> TrialImpairment.of(link, Impairment.NONE).hasRandomLoss());
     }
 
     private boolean hasPrivateNetwork(final ConfiguredTransport transport) {

@@ -15,6 +15,7 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.ResponseTracker;
@@ -181,7 +182,8 @@ public final class SuitePlanner implements RowCatalog {
             final Experiment experiment, final List<PlannedRow> rows, final HostCapabilities host) {
         return ExperimentException.attributeTo(
                 experiment.isDefault(LINK) ? IMPAIR.name() : LINK.name(),
-                () -> new LinkRequirements(rows, experiment.get(PCAP)).choose(experiment.get(LINK), host));
+                () -> new LinkRequirements(rows, experiment.get(PCAP))
+                        .choose(experiment.get(LINK), host.linkAvailability()));
     }
 
     /** Returns the maximum rate of an iteration, limited by the response tracker's capacity and the clock resolution. */
@@ -232,12 +234,28 @@ public final class SuitePlanner implements RowCatalog {
                 suiteName,
                 benchmark,
                 Suites.forPlanning(benchmark),
-                catalog.params(benchmark),
+                params(request, benchmark, settings),
                 request.selections().stream()
                         .filter(selection -> selection.appliesTo(benchmark))
                         .toList(),
                 settings,
                 request.workload().withDistributionsOf(settings.sizes()));
+    }
+
+    /** Returns a benchmark's parameters. Those of an optional link are part of a row only if the row uses it. */
+    private Map<String, List<String>> params(
+            final SuiteRequest request, final String benchmark, final SuiteSettings settings) {
+        final Map<String, List<String>> params = new LinkedHashMap<>(catalog.params(benchmark));
+        if (!Suites.forPlanning(benchmark).linkUse().isRequired()) {
+            params.keySet().removeAll(Params.LINK_PARAMS);
+            if (settings.impairments().isEmpty()) {
+                params.remove(IterationExtension.PARAM);
+            }
+        }
+        if (request.isSweep()) {
+            params.replace(IterationExtension.PARAM, List.of("0s")); // the search sets the duration of each step
+        }
+        return params;
     }
 
     /** Returns the JMH options of each row. A time that the user has not set is at least what the row's link needs. */

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param baseline the name of the baseline variant or, in a run without variants, a value of the compared parameter;
  *     empty to use the first variant or value.
  * @param workload the trace and the sample payload.
+ * @param isSweep whether the rows are the first steps of a rate search.
  * @param isSliced whether the compared forks are interleaved in time slices where possible.
  * @param isRemote whether the experiment will run on other hosts. If so, the planner ignores the capabilities of this
  *     host.
@@ -44,6 +45,7 @@ record SuiteRequest(
         PlannedWorkload workload,
 
         ServerLocation server,
+        boolean isSweep,
         boolean isSliced,
         boolean isRemote,
         HostCapabilities host) {
@@ -88,6 +90,7 @@ record SuiteRequest(
                 experiment.get(BASELINE),
                 workload,
                 new ServerLocation(experiment.get(SERVER), host.hostManifests()),
+                isSweep,
                 policy.isSliced(),
                 experiment.isRemote(),
                 host);

@@ -8,6 +8,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_SUITES
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
@@ -54,7 +55,9 @@ record SweepRequest(Experiment experiment) {
     List<String> jmh() {
         final List<String> arguments = new ArrayList<>(experiment.jmh());
         for (final String argument : arguments) {
-            if (ITERATION_OPTIONS.contains(argument) || argument.startsWith("arrivals=")) {
+            if (ITERATION_OPTIONS.contains(argument)
+                    || argument.startsWith("arrivals=")
+                    || argument.startsWith(IterationExtension.PARAM + '=')) {
                 throw new ExperimentException(
                         ExperimentYaml.JMH,
                         "JMH's " + argument + " is not supported in a sweep: use --time and --arrivals");

@@ -25,12 +25,12 @@ record WorkloadValidation(SuiteRequest request) {
                         sizes.option()
                                 + suite
                                 + (sizes.isTrace()
-                                        ? ": use --suites openloop or losses"
-                                        : ", which has one message size: use --suites roundtrip, openloop or losses"));
+                                        ? ": use --suites openloop"
+                                        : ", which has one message size: use --suites roundtrip or openloop"));
             }
         }
         return new ExperimentException(
-                "payload", "--payload" + suite + ": use --suites roundtrip, openloop, throughput or losses");
+                "payload", "--payload" + suite + ": use --suites roundtrip, openloop or throughput");
     }
 
     /** Checks a benchmark's workload against the other options. */

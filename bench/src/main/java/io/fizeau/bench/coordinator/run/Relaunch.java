@@ -53,8 +53,17 @@ public final class Relaunch {
 
     /** Runs a command line in a new network namespace. */
     public static int inNamespace(final List<String> arguments) {
+        return inNamespace(List.of(MAIN_CLASS), arguments);
+    }
+
+    /**
+     * Runs another main class in a new network namespace.
+     *
+     * @param main further JVM options, and then the name of the class.
+     */
+    public static int inNamespace(final List<String> main, final List<String> arguments) {
         final Process child =
-                NetworkNamespace.start(builder(BenchProperties.read().classPath(), arguments));
+                NetworkNamespace.start(builder(BenchProperties.read().classPath(), main, arguments));
         return await(child, () -> NetworkNamespace.terminate(child, EXIT_TIMEOUT));
     }
 
@@ -64,7 +73,8 @@ public final class Relaunch {
                 + File.pathSeparator
                 + PluginLoader.toPropertyValue(List.of(entries));
         try (ProcessReaper reaper = new ProcessReaper()) {
-            final Process child = builder(classPath, arguments).start();
+            final Process child =
+                    builder(classPath, List.of(MAIN_CLASS), arguments).start();
             reaper.guard(List.of(child.toHandle()));
             return await(child, () -> {
                 child.destroy();
@@ -78,11 +88,13 @@ public final class Relaunch {
         }
     }
 
-    private static ProcessBuilder builder(final String classPath, final List<String> arguments) {
+    private static ProcessBuilder builder(
+            final String classPath, final List<String> main, final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(BenchProperties.read().javaHome().resolve("bin/java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", classPath, MAIN_CLASS));
+        command.addAll(List.of("-cp", classPath));
+        command.addAll(main);
         command.addAll(arguments);
         return new ProcessBuilder(command).inheritIO();
     }

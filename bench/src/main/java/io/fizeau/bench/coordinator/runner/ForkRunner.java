@@ -6,6 +6,7 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.plan.TransportRows;
@@ -299,6 +300,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                         .toArray(String[]::new))
                 .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
         row.params().forEach((name, value) -> options.param(name, value));
+        if (suite.equals(TransportSuites.ONE_WAY) && row.params().containsKey(Params.IMPAIR)) {
+            options.operationsPerInvocation(1); // a batch could outlast the iteration
+        }
         launch.pluginTransport(row).filter(ConfiguredTransport::hasFixedRequest).ifPresent(transport -> {
             if (transport.runningServer().isPresent()) {
                 options.jvmArgsPrepend(BenchmarkJvm.COMPILE_CLIENT_EARLY.toArray(String[]::new));

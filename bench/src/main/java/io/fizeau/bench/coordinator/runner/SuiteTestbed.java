@@ -34,9 +34,7 @@ import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
-import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkControlServer;
-import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,20 +81,11 @@ final class SuiteTestbed implements Testbed {
             rows.workload().samples().ifPresent(workloadFiles::add);
             workloadFiles.addSecrets(
                     RequestHeaders.valuesByKey(plan.experiment().get(HEADER)));
-            this.link = rows.link().map(this::openLink).orElseGet(this::unimpairedLink);
+            this.link = rows.link()
+                    .<RunLink>map(kind -> EmulatedRunLink.open(linkRequirements, kind))
+                    .orElseGet(this::unimpairedLink);
         } catch (final RuntimeException e) {
             workloadFiles.close();
-            throw e;
-        }
-    }
-
-    private RunLink openLink(final LinkKind kind) {
-        final Link openedLink = kind.open();
-        try {
-            return new EmulatedRunLink(
-                    linkRequirements, kind, openedLink, error -> System.err.println("fizeau: link error: " + error));
-        } catch (final RuntimeException | Error e) {
-            openedLink.close();
             throw e;
         }
     }

@@ -268,9 +268,13 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         return responseCount() >= sender.accepted();
     }
 
-    /** Returns {@link LatencyRecorder#tailEpisodes} of this phase's response times, for a loop with one connection. */
+    /** Returns {@link LatencyRecorder#tailEpisodes} of this phase's response times, summed over the connections. */
     public long tailEpisodes(final double percentile) {
-        return trackers.get(0).responseTimes.tailEpisodes(percentile);
+        long episodes = 0;
+        for (int i = 0; i < trackers.size(); i++) {
+            episodes += trackers.get(i).responseTimes.tailEpisodes(percentile);
+        }
+        return episodes;
     }
 
     /**

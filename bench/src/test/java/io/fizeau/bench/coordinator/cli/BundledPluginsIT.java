@@ -71,7 +71,7 @@ class BundledPluginsIT {
                         home,
                         "run",
                         "--suites",
-                        "losses",
+                        "roundtrip",
                         "--impair",
                         "loss=1%",
                         "--transports",
@@ -83,7 +83,7 @@ class BundledPluginsIT {
                 .plan();
 
         assertThat(names)
-                .allSatisfy(name -> assertThat(plan.lines().filter(line -> line.startsWith("  losses  " + name)))
+                .allSatisfy(name -> assertThat(plan.lines().filter(line -> line.startsWith("  roundtrip  " + name)))
                         .isNotEmpty()
                         .allMatch(line -> line.contains("cubic")));
     }

@@ -36,7 +36,7 @@ class LinkRunIT {
                 // High enough to lose packets even if few are sent.
                 "loss=10%:delay=2ms",
                 "--suites",
-                "LossRecoveryBenchmark.closed",
+                "roundtrip",
                 "--transports",
                 "tcp-nio",
                 "--rounds",
@@ -84,7 +84,7 @@ class LinkRunIT {
                 "--impair",
                 "delay=2ms",
                 "--suites",
-                "LossRecoveryBenchmark.closed",
+                "roundtrip",
                 "--transports",
                 "tcp-nio",
                 "--skip-tck",

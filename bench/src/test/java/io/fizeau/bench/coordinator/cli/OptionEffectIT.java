@@ -124,17 +124,7 @@ class OptionEffectIT {
     /** The suites that reject an option, as docs/reference/experiments.md lists them. All other suites accept it. */
     private static final Map<String, Set<String>> REJECTING_SUITES = Map.of(
             "server",
-            Set.of(
-                    "recovery",
-                    "competing",
-                    "losses",
-                    "goodput",
-                    "consensus",
-                    "failover",
-                    "blackout",
-                    "balancing",
-                    "caching",
-                    "compression"),
+            Set.of("recovery", "competing", "consensus", "failover", "blackout", "balancing", "caching", "compression"),
             "impair",
             Set.of("competing", "balancing", "caching", "compression"), // competing needs a rate
             "hosts",
@@ -343,8 +333,8 @@ class OptionEffectIT {
             delimiter = '|',
             value = {
                 "--suites roundtrip,caching --server thread | --server thread does not apply to suite caching",
-                "--suites losses --hosts localhost,b -- -p congestion=reno | -p congestion=reno has no effect",
-                "--suites losses --transports aeron-udp -- -p rtoMin=5ms | -p rtoMin=5ms has no effect",
+                "--suites roundtrip --hosts localhost,b -- -p congestion=reno | -p congestion=reno has no effect",
+                "--suites roundtrip --impair loss=1% --transports aeron-udp -- -p rtoMin=5ms | -p rtoMin=5ms has no effect",
                 "--hosts localhost,b --server thread | cannot be combined with --hosts",
                 "--suites specs --hosts localhost,b | runs on one host",
                 "--suites BaselineBenchmark.clockCost --transports tcp-nio | --transports does not apply",

@@ -142,7 +142,7 @@ class PresetsTest {
                 rounds: 7
                 perSuite:
                   throughput: {transports: tcp-nio}
-                  goodput: {rounds: 2}
+                  openloop: {rounds: 2}
                 """);
 
         assertThat(DryRun.of(home, "run", "--preset=" + file).plan())
@@ -155,7 +155,7 @@ class PresetsTest {
             quoteCharacter = '`',
             value = {
                 "rounds: 2;seed: 1 | p.yaml:2: unknown key 'seed'",
-                "perSuite:;  losses: {impair: noise=1} | p.yaml:2: ",
+                "perSuite:;  openloop: {impair: noise=1} | p.yaml:2: ",
                 "timeLimit: soon | p.yaml:1: --time-limit soon",
                 "perSuite:;  loses: {rounds: 2} | 'loses' is not known",
                 "jmh: -p conections=5 | -p conections, which no benchmark has",

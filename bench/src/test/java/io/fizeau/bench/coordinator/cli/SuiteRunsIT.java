@@ -86,7 +86,7 @@ class SuiteRunsIT {
         boolean usesProxy = suite.linkUse().isRequired() && link(suite).equals("udp-proxy");
         StringBuilder settings = new StringBuilder(usesProxy ? "impair: delay=1ms, " : "");
         StringBuilder jmh = new StringBuilder("jmh: -wi 0 -i 1 -r ");
-        jmh.append(usesProxy && suite.linkUse().isControlled() ? "1500ms" : "200ms");
+        jmh.append(usesProxy ? "1500ms" : "200ms");
         defaults(suite).forEach((name, values) -> {
             if (name.equals("transport")) {
                 settings.append("transports: ")

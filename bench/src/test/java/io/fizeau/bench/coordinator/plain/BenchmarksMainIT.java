@@ -2,9 +2,11 @@ package io.fizeau.bench.coordinator.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.bench.HostRequirements;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
@@ -55,6 +57,34 @@ class BenchmarksMainIT {
                     .doesNotContain("\tat ");
             assertThat(jar.out()).contains(spec, "p99");
             assertThat(jar.out().lines()).allMatch(line -> line.length() <= 100);
+        }
+    }
+
+    @Test
+    void shouldMeasureEachImpairmentOverItsOwnLink() throws IOException, InterruptedException {
+        HostRequirements.assumeTun();
+        try (FizeauProcess jar = start(
+                "roundtrip -p transport=tcp-nio -p impair=delay=5ms,delay=40ms -rf json -rff result.json" + SHORT)) {
+            assertThat(jar.exitStatus()).as(jar::err).isZero();
+
+            assertThat(RunReader.read(directory.resolve("result.json")).rows())
+                    .hasSize(2)
+                    .allSatisfy(row -> assertThat(
+                                    RowMetrics.value(row, Metrics.P50).value())
+                            .isGreaterThan(2 * LinkParameter.of(row.key()).delayNs()));
+            assertThat(jar.out()).doesNotContain("without the impairment");
+            assertThat(jar.err()).doesNotContain("LinkProfiler");
+        }
+    }
+
+    @Test
+    void shouldInvalidateARowWhoseDelayTheLinkCannotKeep() throws IOException, InterruptedException {
+        HostRequirements.assumeTun();
+        try (FizeauProcess jar = start("roundtrip -p transport=tcp-nio -p impair=delay=1us" + SHORT)) {
+            assertThat(jar.exitStatus()).as(jar::err).isZero();
+
+            assertThat(jar.err()).contains("emulated link: the delay");
+            assertThat(jar.out()).contains("Invalid: tcp-nio: the emulated link was inaccurate");
         }
     }
 

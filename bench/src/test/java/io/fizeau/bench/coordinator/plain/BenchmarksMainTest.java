@@ -36,7 +36,7 @@ class BenchmarksMainTest {
                 .toList();
         assertThat(commands).hasSize(3);
         for (String command : commands) {
-            assertThat(selection(command).rowCount()).as(command).isBetween(1, 5);
+            assertThat(selection(command).rows().size()).as(command).isBetween(1, 5);
         }
     }
 
@@ -110,6 +110,20 @@ class BenchmarksMainTest {
 
         assertThat(String.join(" ", selection.defaultArguments())).isEqualTo(defaults);
         assertThat(selection.describe().get(0)).contains(announcement);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "roundtrip -p impair=none                              | ''",
+                "roundtrip -p impair=delay=1ms                         | -p transport=tcp-blocking,tcp-nio,aeron-udp",
+                "throughput -p impair=delay=1ms -p transport=udp       | -opi 1",
+                "throughput security -p impair=loss=1% -p transport=udp | ''"
+            })
+    void shouldAdaptTheDefaultsToAnImpairedLink(String arguments, String defaults) throws CommandLineOptionException {
+        assertThat(String.join(" ", selection(arguments + " -p messageBytes=64").defaultArguments()))
+                .isEqualTo(defaults);
     }
 
     private static JmhSelection selection(String arguments) throws CommandLineOptionException {

@@ -45,14 +45,16 @@ class LinkRequirementsTest {
 
     @Test
     void shouldRejectLinkWithoutImpairment() {
-        assertThatThrownBy(() -> new LinkRequirements(List.of(PLAIN), false).choose("tun", Plans.HOST))
+        assertThatThrownBy(
+                        () -> new LinkRequirements(List.of(PLAIN), false).choose("tun", Plans.HOST.linkAvailability()))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("--impair");
     }
 
     @Test
     void shouldListKnownLinksWhenNameIsUnknown() {
-        assertThatThrownBy(() -> new LinkRequirements(List.of(IMPAIRED), false).choose("rope", Plans.HOST))
+        assertThatThrownBy(() ->
+                        new LinkRequirements(List.of(IMPAIRED), false).choose("rope", Plans.HOST.linkAvailability()))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("rope")
                 .hasMessageContaining("tun");

@@ -12,6 +12,7 @@ import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,18 +25,26 @@ class SuiteRowsTest {
     @Test
     void shouldApplyTcpSettingsOnlyToTcpOverALink() {
         SuitePlan plan = plan(
-                "LossRecoveryBenchmark.closed",
-                settings("tcp-nio,aeron-udp", "", "", "none,loss=2%", "-p", "congestion=reno,bbr", "-p", "rtoMin=5ms"));
+                "roundtrip",
+                settings(
+                        "tcp-nio,aeron-udp",
+                        "32",
+                        "",
+                        "none,loss=2%",
+                        "-p",
+                        "congestion=reno,bbr",
+                        "-p",
+                        "rtoMin=5ms"));
 
         assertThat(plan.rows())
                 .map(PlannedRow::toString)
                 .containsExactly(
-                        "tcp-nio closed 256 B 5ms reno",
-                        "tcp-nio closed 256 B 5ms bbr",
-                        "tcp-nio closed 256 B 5ms reno loss=2%",
-                        "tcp-nio closed 256 B 5ms bbr loss=2%",
-                        "aeron-udp closed 256 B",
-                        "aeron-udp closed 256 B loss=2%");
+                        "tcp-nio closed 32 B reno 5ms",
+                        "tcp-nio closed 32 B bbr 5ms",
+                        "tcp-nio closed 32 B loss=2% reno 5ms",
+                        "tcp-nio closed 32 B loss=2% bbr 5ms",
+                        "aeron-udp closed 32 B",
+                        "aeron-udp closed 32 B loss=2%");
     }
 
     static Stream<String> suitesOverALink() {
@@ -60,9 +69,9 @@ class SuiteRowsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"goodput", "competing", "throughput", "openloop"})
+    @ValueSource(strings = {"competing", "throughput", "openloop"})
     void shouldMeasureLongerOnALongLinkUnlessTheUserSetsTheTime(String suite) {
-        String links = "delay=1ms:rate=50mbit,delay=100ms:rate=50mbit:queue=1m";
+        String links = "delay=1ms:rate=50mbit,delay=200ms:rate=50mbit:queue=1m";
         assertThat(measurementSeconds(plan(suite, settings("tcp-nio", "32", "", links))))
                 .hasSize(2)
                 .isSorted();
@@ -79,18 +88,34 @@ class SuiteRowsTest {
 
     @Test
     void shouldPlanOnlyOpenLoopForUnreliableTransport() {
-        SuitePlan plan = plan("losses,goodput", settings("udp,tcp-nio", "", "", "loss=2%:delay=1ms"));
+        SuitePlan plan = plan("roundtrip,openloop", settings("udp,tcp-nio", "32", "", "loss=2%:delay=1ms"));
 
         assertThat(plan.rows())
                 .filteredOn(row -> TransportRows.transport(row).equals("udp"))
                 .singleElement()
                 .satisfies(row -> assertThat(row.scenarioLabel()).startsWith("offered"));
-        assertThat(plan.skipped().get("udp")).contains("max message size");
+        assertThat(plan.skipped().get("udp")).contains("guaranteed delivery");
+        assertThat(plan("roundtrip", settings("udp", "32", "", "delay=1ms")).rows())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"roundtrip", "openloop", "throughput"})
+    void shouldAddOnlyTheParametersOfTheLinkToAnImpairedRow(String suite) {
+        Map<String, String> plain =
+                plan(suite, settings("tcp-nio", "", "", "")).rows().get(0).params();
+        Map<String, String> impaired = plan(suite, settings("tcp-nio", "", "", "loss=1%"))
+                .rows()
+                .get(0)
+                .params();
+
+        assertThat(plain).doesNotContainKeys("impair", "congestion", "rtoMin", "maxExtension");
+        assertThat(impaired).containsAllEntriesOf(plain).containsKeys("impair", "congestion", "rtoMin");
     }
 
     @Test
     void shouldRejectTransportThatCrossesNoNetwork() {
-        assertThatThrownBy(() -> plan("losses", settings("inproc", "", "", "loss=1%")))
+        assertThatThrownBy(() -> plan("openloop", settings("inproc", "", "", "loss=1%")))
                 .isInstanceOf(ExperimentException.class)
                 .hasMessageContaining("never cross a network");
     }

@@ -34,21 +34,21 @@ class BottleneckIT extends DifferentialCases {
                 "slow-reader",
                 () -> check(
                         Bottleneck.RECEIVER,
-                        "goodput",
+                        "throughput",
                         "tcp-blocking+fault?receiver=true&action=sleep&us=300",
                         8192,
                         " --impair delay=1ms" + ON_LINK),
                 "window-under-loss",
                 () -> check(
                         Bottleneck.WINDOW,
-                        "goodput",
+                        "throughput",
                         "arq-selective?cc=fixed&cwndDatagrams=16",
                         1024,
                         " --impair delay=10ms:loss=1%:rate=100mbit:queue=1m" + ON_LINK),
                 "http2-window",
                 () -> check(
                         Bottleneck.WINDOW,
-                        "goodput",
+                        "throughput",
                         "grpc?windowBytes=64k",
                         4096,
                         " --impair delay=20ms:rate=100mbit" + ON_LINK));
@@ -72,7 +72,7 @@ class BottleneckIT extends DifferentialCases {
             case 0 ->
                 check(
                         Bottleneck.LINK_RATE,
-                        "goodput",
+                        "throughput",
                         transport,
                         4 * bytes,
                         " --impair " + DrawnLink.draw(random, 40, 50, 2) + ON_LINK);
@@ -110,7 +110,7 @@ class BottleneckIT extends DifferentialCases {
     private void checkLoss(SplittableRandom random, String transport, long bytes) throws Exception {
         String link = " --impair loss=" + draw(random, 2, 5) + "%:delay=" + draw(random, 3, 20)
                 + "ms:rate=200mbit:queue=2m" + ON_LINK;
-        check(Bottleneck.LOSS, oneOf(random, "goodput", "openloop --rates 500"), transport, bytes, link);
+        check(Bottleneck.LOSS, oneOf(random, "throughput", "openloop --rates 500"), transport, bytes, link);
     }
 
     private void checkWindow(SplittableRandom random, long bytes) throws Exception {
@@ -124,7 +124,7 @@ class BottleneckIT extends DifferentialCases {
                 "arq-selective?windowDatagrams=%d");
         check(
                 Bottleneck.WINDOW,
-                "goodput",
+                "throughput",
                 option.formatted(draw(random, 32, 96)),
                 bytes,
                 " --impair delay=" + draw(random, 10, 50) + "ms:rate=200mbit:queue=2m" + ON_LINK);
@@ -139,7 +139,7 @@ class BottleneckIT extends DifferentialCases {
             default ->
                 check(
                         side,
-                        "goodput",
+                        "throughput",
                         spec + draw(random, 150, 400),
                         1000 + bytes,
                         " --impair delay=" + draw(random, 1, 10) + "ms:rate=250mbit:queue=2m" + ON_LINK);

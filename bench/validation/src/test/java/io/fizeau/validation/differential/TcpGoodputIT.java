@@ -40,7 +40,8 @@ class TcpGoodputIT extends DifferentialCases {
 
     private void check(String transport, int messageBytes, DrawnLink link, String times) throws Exception {
         CommandResult result = fizeau(
-                "run --suites goodput --transports %s --sizes %s --impair %s%s", transport, messageBytes, link, times);
+                "run --suites throughput --transports %s --sizes %s --impair %s%s",
+                transport, messageBytes, link, times);
         // A longer warm-up of the reference exposes one that Fizeau has made too short.
         int warmUpSeconds = result.seconds("warmupTime") * 2;
         // The intervals of iperf3 may end during the repair of a loss, which only a long measurement makes negligible.
@@ -56,12 +57,10 @@ class TcpGoodputIT extends DifferentialCases {
 
     /** After an idle period, CUBIC's window holds only half of the message, which then takes two round trips. BBR takes 1.5. */
     private void checkCongestionControl() throws Exception {
-        for (String suite : List.of("openloop", "LossRecoveryBenchmark.offered")) {
-            CommandResult result = fizeau(
-                    "run --suites %s --transports tcp-nio --sizes 64KiB/32 --rates 2 --impair delay=25ms", suite);
-            assertBetween(result.value("p50") / 1e6, 100, 110);
-            assertThat(result.text()).contains("congestion=cubic");
-            result.assertEstimate();
-        }
+        CommandResult result =
+                fizeau("run --suites openloop --transports tcp-nio --sizes 64KiB/32 --rates 2 --impair delay=25ms");
+        assertBetween(result.value("p50") / 1e6, 100, 110);
+        assertThat(result.text()).contains("congestion=cubic");
+        result.assertEstimate();
     }
 }

@@ -56,7 +56,8 @@ class UdpGoodputIT extends DifferentialCases {
 
     private void check(String transport, int messageBytes, DrawnLink link, String times) throws Exception {
         CommandResult result = fizeau(
-                "run --suites goodput --transports %s --sizes %s --impair %s%s", transport, messageBytes, link, times);
+                "run --suites throughput --transports %s --sizes %s --impair %s%s",
+                transport, messageBytes, link, times);
 
         double mbit = link.mbit() * messageBytes / wireBytes(transport, messageBytes);
         if (transport.equals("aeron-udp") && result.value("goodput") < 0.85 * mbit && !hasRoomForAeronsWindow(link)) {

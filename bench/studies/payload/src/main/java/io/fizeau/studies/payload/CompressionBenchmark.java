@@ -3,7 +3,6 @@ package io.fizeau.studies.payload;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
-import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.CreditBasedStream;
 import io.fizeau.bench.fork.load.PhaseCounts;
 import io.fizeau.bench.fork.load.SampleData;
@@ -97,14 +96,6 @@ public class CompressionBenchmark extends ClientServerBenchmark {
     @Param(Workload.RANDOM_PAYLOAD)
     public String payload;
 
-    /** The link impairment while the score is measured. */
-    @Param("none")
-    public String impair;
-
-    /** The TCP congestion control: reno, cubic, bbr, or host for the host's default. */
-    @Param(TrialImpairment.HOST_DEFAULT)
-    public String congestion;
-
     private BenchmarkFixture uncompressedFixture;
     private CreditBasedStream uncompressedStream;
     private BenchmarkFixture compressedFixture;
@@ -148,8 +139,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
 
     private BenchmarkFixture open(final String spec) {
         return new BenchmarkFixture(settings(spec, SendMode.BATCHED, messageBytes)
-                .withWorkload(Workload.ofParams(Workload.NO_SIZES, payload))
-                .withImpairment(TrialImpairment.parse(impair, congestion, TrialImpairment.HOST_DEFAULT)));
+                .withWorkload(Workload.ofParams(Workload.NO_SIZES, payload)));
     }
 
     /** Resets the counters. */

@@ -64,13 +64,7 @@ public final class EchoTrial extends Trial {
         MultiConnectionParams.check(connections, threadCount, settings.server());
         return open(
                 threadCount > 1 && settings.clientCpu().equals(CpuPlacement.AUTO)
-                        ? new TrialSettings(
-                                settings.transport(),
-                                settings.sends(),
-                                settings.messageBytes(),
-                                settings.server(),
-                                CpuPlacement.NONE,
-                                settings.serverCpu())
+                        ? settings.withClientCpu(CpuPlacement.NONE)
                         : settings,
                 fixture -> new EchoTrial(fixture, connections, threadCount));
     }

@@ -136,7 +136,7 @@ public final class FanOutTrial extends Trial {
                                 effect.map(BadSubscriberEffect::deliveredPerSecond)
                                         .orElse(report.deliveredPerSecond()))))
                 .with(senderMeter.metrics(report))
-                .with(fixture.saturationMetrics(report.lastCopy(), false))
+                .with(fixture.saturationMetrics(report.lastCopy()))
                 .with(effect.map(BadSubscriberEffect::metrics).orElse(List.of()));
         if (isMeasuring) {
             effect.ifPresent(found -> found.findings().forEach(fixture.report()::add));
