@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** The suite of {@link PlantedLossBenchmark}. Its metrics are those of {@link io.fizeau.bench.fork.recovery.Recovery}. */
+/** The suite of {@link LossRecoveryBenchmark}. Its metrics are those of {@link io.fizeau.bench.fork.recovery.Recovery}. */
 final class RecoverySuite extends Suite {
     static final Metric TIME = Metric.lowerIsBetter("recovery:time", "recovery time", "ns");
     static final Metric ROUND_TRIPS = Metric.descriptive("recovery:rtts", "ratio");
@@ -30,7 +30,7 @@ final class RecoverySuite extends Suite {
     private static final double NS_PER_SECOND = 1e9;
 
     RecoverySuite() {
-        super(SuiteDescriptor.builder("recovery", "PlantedLossBenchmark.recover", "Loss recovery")
+        super(SuiteDescriptor.builder("recovery", "LossRecoveryBenchmark.recover", "Loss recovery")
                 .scenario("pattern")
                 .scenarioLabel("pattern", "gap", "one packet lost within a stream")
                 .scenarioLabel("pattern", "burst", "consecutive packets lost")
@@ -64,7 +64,7 @@ final class RecoverySuite extends Suite {
                 .multipliedBy(ROUND_TRIPS_PER_LOSS)
                 .plusNanos((long) (MESSAGES_PER_LOSS * intervalNs))
                 .plus(TIMER_PER_LOSS)
-                .multipliedBy(PlantedLossBenchmark.MIN_LOSSES + 1L);
+                .multipliedBy(LossRecoveryBenchmark.MIN_LOSSES + 1L);
     }
 
     @Override

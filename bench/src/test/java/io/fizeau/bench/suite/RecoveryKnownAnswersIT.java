@@ -68,7 +68,7 @@ class RecoveryKnownAnswersIT extends ImpairedJmhRuns {
     private void measure(String params) throws Exception {
         String link = params.contains("impair=") ? "" : " impair=delay=10ms";
         run(
-                "PlantedLossBenchmark",
+                "LossRecoveryBenchmark",
                 100,
                 (params + link + (params.contains("tcp-nio") ? " congestion=cubic" : "")).split(" "));
     }

@@ -34,8 +34,8 @@ class RecoverySuiteTest {
 
     @Test
     void shouldTellDriftFromAHostStall() {
-        assertThat(PlantedLossBenchmark.drift(recoveries(23, 40, 23, 35, 24))).isEmpty();
-        assertThat(PlantedLossBenchmark.drift(recoveries(23, 24, 30, 31, 35))).isPresent();
+        assertThat(LossRecoveryBenchmark.drift(recoveries(23, 40, 23, 35, 24))).isEmpty();
+        assertThat(LossRecoveryBenchmark.drift(recoveries(23, 24, 30, 31, 35))).isPresent();
     }
 
     private static List<Recovery> recoveries(long... timesMs) {

@@ -48,7 +48,7 @@ class SuiteTableTest {
     void shouldShowTheCausesOfARecoveryInsteadOfCpuTimeInTheAbridgedTable() {
         builder.overLink(
                 0,
-                "PlantedLossBenchmark.recover",
+                "LossRecoveryBenchmark.recover",
                 link("delay=10ms", "cubic"),
                 Map.of("recovery:time", 23e6, "recovery:rtts", 1.15, "recovery:delayed", 23.0, "recovery:rtt", 20e6));
 

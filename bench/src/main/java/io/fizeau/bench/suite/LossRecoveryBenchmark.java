@@ -58,7 +58,7 @@ import org.openjdk.jmh.runner.IterationType;
         })
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 1, time = 2)
-public class PlantedLossBenchmark extends ClientServerBenchmark {
+public class LossRecoveryBenchmark extends ClientServerBenchmark {
     private static final int VERIFIED_MESSAGES = 2;
 
     /** The median of five losses tolerates two host stalls. */
