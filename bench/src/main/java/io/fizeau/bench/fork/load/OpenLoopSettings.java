@@ -64,9 +64,11 @@ public record OpenLoopSettings(Arrivals arrivals, long deadlineNs, int connectio
         }
         if ((clientThreads == 2 || requiresReceiverThread) && !supportsReceiverThread) {
             throw TransportException.badRequest(
-                    "clientThreads=2 cannot be combined with this caller-driven transport: one"
-                            + " thread must both send and deliver; use "
-                            + (requiresReceiverThread ? "threading=internal in its spec" : "1"));
+                    requiresReceiverThread
+                            ? "an open loop cannot follow its schedule if its only thread blocks in poll: remove the"
+                                    + " option wait or threading from the spec"
+                            : "clientThreads=2 cannot be combined with this caller-driven transport: one thread must"
+                                    + " both send and deliver; use 1");
         }
         return clientThreads == 2 || requiresReceiverThread ? ResponseThread.RECEIVER : ResponseThread.SENDER;
     }
