@@ -10,6 +10,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
@@ -113,7 +114,7 @@ final class TransportSettings {
                 sizes.put(member.name(), size.text());
             }
         }
-        return Set.copyOf(sizes.values()).size() < 2
+        return Set.copyOf(sizes.values()).size() < 2 || isLimitedByLink(scenario)
                 ? Optional.empty()
                 : Optional.of(
                         new LabeledText(
@@ -123,6 +124,15 @@ final class TransportSettings {
                                                 .map(size -> size.getKey() + ' ' + size.getValue())
                                                 .collect(Collectors.joining(", "))
                                         + ". For a fair comparison, batchBytes and the message size must not exceed the smallest."));
+    }
+
+    /** Returns whether a scenario has a link, and no row's rate depends on the cost of a write. */
+    private static boolean isLimitedByLink(final Scenario scenario) {
+        return scenario.key().params().containsKey(LinkParameter.NAME)
+                && scenario.members().stream()
+                        .flatMap(member -> Diagnosis.of(member.row()).stream())
+                        .map(Diagnosis::bottleneck)
+                        .noneMatch(Set.of(Bottleneck.SYSTEM_CALLS, Bottleneck.SENDER, Bottleneck.RECEIVER)::contains);
     }
 
     /** Returns the settings and threads of client and server, once for each distinct value among a row's forks. */

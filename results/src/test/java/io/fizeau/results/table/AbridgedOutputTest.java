@@ -70,6 +70,20 @@ class AbridgedOutputTest {
     }
 
     @Test
+    void shouldNotWarnOfBatchSizesIfALinkLimitsTheRows() {
+        final RunFolderBuilder run = rounds(1);
+        Map.of("tcp-nio", "8224", "udp", "1408")
+                .forEach((transport, bytes) -> run.overLink(
+                                0,
+                                "ThroughputBenchmark.oneWay",
+                                Map.of("transport", transport, "impair", "rate=10mbit"),
+                                Map.of("goodput", 9.0))
+                        .note("clientBatchBytes", bytes));
+
+        assertThat(abridgedText(run)).contains("batched").doesNotContain("different batch sizes");
+    }
+
+    @Test
     void shouldShowDriverModeOfClientAndServer() {
         assertThat(text(
                         rounds(1)
