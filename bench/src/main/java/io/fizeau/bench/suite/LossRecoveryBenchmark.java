@@ -36,7 +36,7 @@ import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Measures how long a transport takes to repair one loss, which the link plants on request.
+ * Measures how long a transport takes to recover from one loss, which the link plants on request.
  *
  * <p>One operation is one {@link Recovery}. The secondary results {@code recovery:*} are medians over an iteration's
  * losses. Round trips and timers determine them, so the benchmark needs no adaptive warm-up. Instead, it checks that the

@@ -79,7 +79,7 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     @Param("42")
     public long seed;
 
-    /** How much longer than JMH's time an iteration may run, to meet enough of a link's random losses. */
+    /** The maximum extension of an iteration that has not yet seen enough of a link's random losses. */
     @Param(IterationExtension.DEFAULT_LIMIT)
     public String maxExtension;
 

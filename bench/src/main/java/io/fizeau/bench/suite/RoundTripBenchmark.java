@@ -47,7 +47,7 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     @Param("none")
     public String service;
 
-    /** How much longer than JMH's time an iteration may run, to meet enough of a link's random losses. */
+    /** The maximum extension of an iteration that has not yet seen enough of a link's random losses. */
     @Param(IterationExtension.DEFAULT_LIMIT)
     public String maxExtension;
 

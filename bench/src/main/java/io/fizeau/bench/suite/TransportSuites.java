@@ -36,7 +36,7 @@ public final class TransportSuites implements SuiteProvider {
     private static final Duration MAX_EPOCH_TIME = Duration.ofSeconds(30);
     /** The messages behind a lost one arrive up to two RTTs late, which must be a small part of a stream's measurement. */
     private static final int MEASURED_ROUND_TRIPS = 30;
-    /** The least time over a link, on which few messages per second may pass. */
+    /** The minimum measurement time over a link, on which few messages per second may pass. */
     private static final IterationTimes MIN_LINK_TIMES = new IterationTimes(Duration.ZERO, Duration.ofSeconds(5));
 
     private static final String SECURITY_LEGEND =

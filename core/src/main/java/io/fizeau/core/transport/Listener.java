@@ -27,9 +27,8 @@ public interface Listener extends AutoCloseable {
     long rejectedCount();
 
     /**
-     * Returns the total number of modified, forged or replayed messages that a layer dropped without closing the
-     * connection. This applies to transports without {@link Guarantee#RELIABLE}, where any host can inject a datagram
-     * and the network can duplicate one. The default is 0.
+     * Returns the total number of invalid messages that a layer dropped without closing the connection. This applies
+     * to transports without {@link Guarantee#RELIABLE}, where any host can inject a datagram. The default is 0.
      */
     default long droppedCount() {
         return 0;

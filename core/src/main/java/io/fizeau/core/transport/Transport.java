@@ -20,7 +20,7 @@ import java.util.Optional;
  * META-INF/services/io.fizeau.core.transport.Transport}, in a jar on the class path, where
  * {@link java.util.ServiceLoader} finds it. Client and server nodes are both created by {@link #open}.
  *
- * <p>The TCK ({@code TransportConformance} in the {@code tck} jar of the core module) verifies that an implementation
+ * <p>The TCK ({@code TransportConformance} in {@code io.fizeau:fizeau-tck}) verifies that an implementation
  * meets the guarantees that it declares. Benchmark results are meaningful only for transports that pass it.
  *
  * <p><b>Thread safety.</b> A transport is stateless, so any thread may call any method at any time. All mutable state

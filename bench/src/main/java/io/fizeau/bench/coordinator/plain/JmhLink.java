@@ -12,7 +12,7 @@ import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.util.List;
 import java.util.Optional;
 
-/** The emulated link that {@code -p impair} asks of {@code benchmarks.jar}. Immutable. */
+/** The emulated link that {@code -p impair} selects in {@code benchmarks.jar}. Immutable. */
 record JmhLink(LinkRequirements requirements, LinkKind kind) {
 
     /**

@@ -210,7 +210,7 @@ public final class SuitePlanner implements RowCatalog {
                     ExperimentException.attributeTo("suites", () -> catalog.find(name)).stream()
                             .map(benchmark -> select(request, links, name, benchmark))
                             .toList();
-            // For example, a trace excludes the closed loop of a suite that also has an open loop.
+            // A suite may have several benchmarks, of which only some support the workload.
             final List<SelectedBenchmark> supported = suiteBenchmarks.stream()
                     .filter(benchmark -> benchmark.workload().isSupportedBy(benchmark))
                     .toList();

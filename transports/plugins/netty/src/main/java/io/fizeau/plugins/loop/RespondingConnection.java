@@ -23,10 +23,10 @@ public abstract class RespondingConnection extends LoopConnection {
         super(node, remoteAddress, new RequestHandler(handler), true);
     }
 
-    /** Responds to the oldest unanswered request with a message, which may be buffered until {@link #transmit}. */
+    /** Responds to the oldest pending request with a message, which may be buffered until {@link #transmit}. */
     protected abstract void respond(DirectBuffer buffer, int offset, int length);
 
-    /** Responds to the oldest unanswered request without a message. No call of {@link #transmit} follows. */
+    /** Responds to the oldest pending request without a message. No call of {@link #transmit} follows. */
     protected abstract void respondWithoutMessage();
 
     /** Returns whether there is room for a response. Requests wait in the backlog until there is. The default is true. */
