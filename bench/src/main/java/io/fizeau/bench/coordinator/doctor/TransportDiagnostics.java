@@ -45,7 +45,7 @@ final class TransportDiagnostics {
                 keyAvailability.isAvailable()
                         ? DiagnosticFinding.ok("keys", "owner-only, created on first use")
                         : DiagnosticFinding.warn(
-                                "keys", "unusable for TLS and encryption layers", keyAvailability.reason()));
+                                "keys", "unusable for TLS", keyAvailability.reason()));
         OPTIONAL_FEATURES.forEach(feature -> firstTransportWith(registry, feature)
                 .ifPresent(transport -> findings.add(featureFinding(feature, transport))));
         // Groups by reason, so that each reason is printed once.

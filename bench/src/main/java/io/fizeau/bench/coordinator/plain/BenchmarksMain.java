@@ -92,6 +92,13 @@ public final class BenchmarksMain {
     private static int measure(
             final List<String> args, final CommandLineOptions options, final PrintStream out, final PrintStream err)
             throws CommandLineOptionException, IOException, RunnerException {
+        final List<Plugin> plugins = BundledPlugins.requiredBy(
+                LaunchSettings.fromSystem().home(),
+                options.getParameter(Params.TRANSPORT).orElse(List.of()),
+                List.of());
+        if (!plugins.isEmpty()) {
+            Plugin.install(plugins);
+        }
         final JmhSelection selection = JmhSelection.of(options.getIncludes(), options);
         final List<String> jmhArgs = new ArrayList<>(selection.select(args));
         jmhArgs.addAll(selection.defaultArguments());
@@ -121,12 +128,12 @@ public final class BenchmarksMain {
             throws CommandLineOptionException, IOException, RunnerException {
         selection.describe().forEach(err::println);
         if (needsJmhOutput(options)) {
-            new Runner(withBundledPlugins(parse(jmhArgs))).run();
+            new Runner(withPlugins(parse(jmhArgs))).run();
             return 0;
         }
         jmhArgs.addAll(List.of("-prof", ServerProfiler.class.getName()));
         final RowProgressFormat progress = new RowProgressFormat(selection, err);
-        final Collection<RunResult> results = new Runner(withBundledPlugins(parse(jmhArgs)), progress).run();
+        final Collection<RunResult> results = new Runner(withPlugins(parse(jmhArgs)), progress).run();
         if (!results.isEmpty()) {
             JmhResultTable.lines(results).forEach(out::println);
         }
@@ -139,17 +146,12 @@ public final class BenchmarksMain {
         return 0;
     }
 
-    /** Installs the bundled plug-ins that the selected transports need, in this process and in the forks. */
-    private static Options withBundledPlugins(final Options options) {
-        final List<Plugin> plugins = BundledPlugins.requiredBy(
-                LaunchSettings.fromSystem().home(),
-                options.getParameter(Params.TRANSPORT).orElse(List.of()),
-                List.of());
-        if (plugins.isEmpty()) {
+    /** Adds the JVM options with which the forks find the installed plug-ins. */
+    private static Options withPlugins(final Options options) {
+        final List<String> jvmArgs = new ArrayList<>(PluginLoader.jvmArguments());
+        if (jvmArgs.isEmpty()) {
             return options;
         }
-        Plugin.install(plugins);
-        final List<String> jvmArgs = new ArrayList<>(PluginLoader.jvmArguments());
         jvmArgs.addAll(options.getJvmArgsPrepend().orElse(List.of()));
         return new OptionsBuilder()
                 .parent(options)

@@ -277,7 +277,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                 .suite()
                 .unmetRequirement(transport)
                 .or(() -> hasRandomLoss(benchmark)
-                        ? benchmark.suite().unmetRequirementUnderLoss(transport)
+                        ? benchmark.suite().unmetRequirementUnderLoss(transport).map(text -> text + " on a lossy link")
                         : Optional.empty());
         return requirement.isEmpty()
                 || skip(

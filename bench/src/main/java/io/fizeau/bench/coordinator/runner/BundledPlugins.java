@@ -24,7 +24,7 @@ public final class BundledPlugins {
 
     /**
      * Returns the bundled plug-ins that provide a transport or layer of the given specs. A user's plug-in with a transport of the same
-     * name replaces the bundled plug-in.
+     * name replaces the bundled plug-in. If a name is unknown, returns them all, so that the error lists their names too.
      *
      * @param home the working tree, or the directory of a release.
      * @param specs transport specs; malformed ones are skipped, because their validation reports them.
@@ -36,11 +36,15 @@ public final class BundledPlugins {
                 .flatMap(BundledPlugins::names)
                 .filter(name -> !takenNames.contains(name))
                 .collect(Collectors.toSet());
-        return missingNames.isEmpty()
-                ? List.of()
-                : all(home, userPlugins).stream()
-                        .filter(plugin -> !Collections.disjoint(plugin.providedNames(), missingNames))
-                        .toList();
+        if (missingNames.isEmpty()) {
+            return List.of();
+        }
+        final List<Plugin> all = all(home, userPlugins);
+        final boolean areAllKnown = missingNames.stream()
+                .allMatch(name -> all.stream().anyMatch(plugin -> plugin.providedNames().contains(name)));
+        return all.stream()
+                .filter(plugin -> !areAllKnown || !Collections.disjoint(plugin.providedNames(), missingNames))
+                .toList();
     }
 
     /** Returns the bundled plug-ins that are built, except those that a user's plug-in replaces. */

@@ -43,6 +43,12 @@ class BundledPluginsIT {
     }
 
     @Test
+    void shouldListTheBundledTransportsInTheErrorForAnUnknownOne() {
+        assertThat(DryRun.of(home, "run", "--transports=unknown").error())
+                .contains("unknown transport 'unknown'", "aeron-ipc", "http1", "netty");
+    }
+
+    @Test
     void shouldYieldToAPluginOfTheUserWithTheSameTransport() {
         assertThat(BundledPlugins.all(home, List.of(Plugin.find(PLUGIN.toString()))))
                 .isEmpty();

@@ -64,7 +64,7 @@ class BenchmarksMainIT {
     void shouldMeasureEachImpairmentOverItsOwnLink() throws IOException, InterruptedException {
         HostRequirements.assumeTun();
         try (FizeauProcess jar = start(
-                "roundtrip -p transport=tcp-nio -p impair=delay=5ms,delay=40ms -rf json -rff result.json" + SHORT)) {
+                "roundtrip -p transport=http1 -p impair=delay=5ms,delay=40ms -rf json -rff result.json" + SHORT)) {
             assertThat(jar.exitStatus()).as(jar::err).isZero();
 
             assertThat(RunReader.read(directory.resolve("result.json")).rows())
