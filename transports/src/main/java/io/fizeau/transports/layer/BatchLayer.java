@@ -64,6 +64,11 @@ public final class BatchLayer extends NamedLayer {
                     "layer batch needs a transport that preserves message boundaries and carries more than "
                             + LENGTH_BYTES + " bytes");
         }
+        if (!underlying.has(Guarantee.DUPLEX)) {
+            throw TransportException.badRequest(
+                    "layer batch needs a duplex transport, because a server sends its batch after the requests have"
+                            + " ended: remove the layer");
+        }
         return underlying.withMaxMessageBytes(underlying.maxMessageBytes() - LENGTH_BYTES);
     }
 

@@ -49,6 +49,11 @@ class BundledPluginsIT {
     }
 
     @Test
+    void shouldRejectTheLayerBatchOverHttp() {
+        assertThat(DryRun.of(home, "run", "--transports=http1+batch").error()).contains("needs a duplex transport");
+    }
+
+    @Test
     void shouldYieldToAPluginOfTheUserWithTheSameTransport() {
         assertThat(BundledPlugins.all(home, List.of(Plugin.find(PLUGIN.toString()))))
                 .isEmpty();
