@@ -18,6 +18,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * Measures the overhead of TLS and checksums by message size.
@@ -27,7 +28,7 @@ import org.openjdk.jmh.annotations.State;
  * For the handshake cost, see the suite {@code connections}.
  */
 public class SecurityBenchmark extends BaseBenchmark {
-    static final int BATCH_SIZE = 100;
+    private static final int BATCH_SIZE = 100;
 
     /**
      * The parameters shared by both benchmarks.
@@ -72,10 +73,12 @@ public class SecurityBenchmark extends BaseBenchmark {
         public String sends;
 
         private CreditBasedStream stream;
+        private int batchSize;
 
         /** Opens client and server, and verifies the full payload of a few messages. */
         @Setup(Level.Trial)
-        public void open() {
+        public void open(final BenchmarkParams params) {
+            batchSize = params.getOpsPerInvocation();
             trial = StreamTrial.open(
                     settings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes));
             stream = trial.stream();
@@ -98,6 +101,6 @@ public class SecurityBenchmark extends BaseBenchmark {
     @OperationsPerInvocation(BATCH_SIZE)
     public long oneWay(final SecurityThroughputState state, final ThroughputCounters counters) {
         counters.trial = state.trial;
-        return state.stream.advance(BATCH_SIZE);
+        return state.stream.advance(state.batchSize);
     }
 }

@@ -80,27 +80,25 @@ public final class TransportSuites implements SuiteProvider {
 
     /** A one-way stream. */
     public static final Suite ONE_WAY =
-            new StreamSuite(
-                    SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
-                            .diagnosed()
-                            .primary(Metrics.THROUGHPUT)
-                            .table(
-                                    "Throughput: one-way messages, counted at the receiver, or the responses of an HTTP server; MB: 10^6 bytes of payload."
-                                            + " Over a link, model: the formula for the row's congestion control (pftk for reno); /model: goodput over model;"
-                                            + " wire: bytes on the link per payload byte.",
-                                    SuiteColumn.of("rate", Metrics.THROUGHPUT),
-                                    SuiteColumn.of(Metrics.BANDWIDTH),
-                                    SuiteColumn.of(Metrics.GOODPUT).inAbridgedTable(),
-                                    BATCH,
-                                    SuiteColumn.CPU.inAbridgedTable(),
-                                    SuiteColumn.ALLOCATION,
-                                    SuiteColumn.of("model", Metrics.MODEL_GOODPUT),
-                                    SuiteColumn.of("/model", Metrics.MODEL_RATIO),
-                                    SuiteColumn.of("wire", Metrics.WIRE_BYTES),
-                                    RETRANSMISSIONS,
-                                    SuiteColumn.of("spurious", Metrics.SPURIOUS_RETRANSMISSIONS))
-                            .build(),
-                    1) {
+            new StreamSuite(SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
+                    .diagnosed()
+                    .primary(Metrics.THROUGHPUT)
+                    .table(
+                            "Throughput: one-way messages, counted at the receiver, or the responses of an HTTP server; MB: 10^6 bytes of payload."
+                                    + " Over a link, model: the formula for the row's congestion control (pftk for reno); /model: goodput over model;"
+                                    + " wire: bytes on the link per payload byte.",
+                            SuiteColumn.of("rate", Metrics.THROUGHPUT),
+                            SuiteColumn.of(Metrics.BANDWIDTH),
+                            SuiteColumn.of(Metrics.GOODPUT).inAbridgedTable(),
+                            BATCH,
+                            SuiteColumn.CPU.inAbridgedTable(),
+                            SuiteColumn.ALLOCATION,
+                            SuiteColumn.of("model", Metrics.MODEL_GOODPUT),
+                            SuiteColumn.of("/model", Metrics.MODEL_RATIO),
+                            SuiteColumn.of("wire", Metrics.WIRE_BYTES),
+                            RETRANSMISSIONS,
+                            SuiteColumn.of("spurious", Metrics.SPURIOUS_RETRANSMISSIONS))
+                    .build()) {
                 @Override
                 public boolean supportsFixedRequest() {
                     return true;
@@ -130,14 +128,13 @@ public final class TransportSuites implements SuiteProvider {
                     .table(SECURITY_LEGEND, SuiteColumn.ALLOCATION)
                     .build());
 
-    private static final Suite SECURE_ONE_WAY = new StreamSuite(
-            SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")
+    private static final Suite SECURE_ONE_WAY =
+            new StreamSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")
                     .baseline(DefaultBaseline.WITHOUT_LAYERS)
                     .diagnosed()
                     .primary(Metrics.THROUGHPUT)
                     .table(SECURITY_LEGEND, SuiteColumn.of(Metrics.BANDWIDTH), BATCH, SuiteColumn.ALLOCATION)
-                    .build(),
-            SecurityBenchmark.BATCH_SIZE);
+                    .build());
 
     TransportSuites() {}
 
@@ -166,14 +163,18 @@ public final class TransportSuites implements SuiteProvider {
                 SECURE_ONE_WAY);
     }
 
-    private static IterationTimes streamTimes(final Map<String, String> params, final long messagesPerOperation) {
+    /** Returns whether a suite is a stream that takes its batch size from JMH. Over a link, a batch could outlast an iteration. */
+    public static boolean isStream(final Suite suite) {
+        return suite instanceof StreamSuite;
+    }
+
+    private static IterationTimes streamTimes(final Map<String, String> params) {
         final LinkModel link = LinkModel.of(params);
         if (link.impairment().isNone()) {
             return IterationTimes.ZERO;
         }
         final Duration epochTime = link.epochTime(link.isLossLimited() ? MEASURED_LOSSES : 1, 1);
-        final Duration operationTime =
-                link.transferTime(messagesPerOperation * OpenLoopParams.parseLong(params, "messageBytes", 0));
+        final Duration operationTime = link.transferTime(OpenLoopParams.parseLong(params, "messageBytes", 0));
         return new IterationTimes(link.rampUpTime(), link.loadedRoundTrip().multipliedBy(MEASURED_ROUND_TRIPS))
                 .atLeast(new IterationTimes(Duration.ZERO, Collections.min(List.of(epochTime, MAX_EPOCH_TIME))))
                 .atLeast(new IterationTimes(operationTime, operationTime))
@@ -227,12 +228,9 @@ public final class TransportSuites implements SuiteProvider {
     }
 
     private static class StreamSuite extends SlicedSuite {
-        /** The messages of one invocation over a link. */
-        private final int messagesPerOperation;
 
-        StreamSuite(final SuiteDescriptor descriptor, final int messagesPerOperation) {
+        StreamSuite(final SuiteDescriptor descriptor) {
             super(descriptor);
-            this.messagesPerOperation = messagesPerOperation;
         }
 
         @Override
@@ -242,7 +240,7 @@ public final class TransportSuites implements SuiteProvider {
 
         @Override
         public IterationTimes linkTimes(final Map<String, String> params) {
-            return streamTimes(params, messagesPerOperation);
+            return streamTimes(params);
         }
     }
 }

@@ -92,10 +92,14 @@ public final class ForkMetrics {
      * its goodput, because JMH's iteration may end while the receiver holds back messages for a retransmission.
      */
     public static double throughputPerSecond(final ForkResult fork) {
-        final double goodputPerSecond = secondary(fork, Metrics.GOODPUT.id())
-                * BYTES_PER_MBIT
-                / fork.entry().key().messageBytes();
+        final double goodputPerSecond =
+                goodputMbit(fork) * BYTES_PER_MBIT / fork.entry().key().messageBytes();
         return Double.isNaN(goodputPerSecond) ? score(fork) * opsPerSecond(unit(fork)) : goodputPerSecond;
+    }
+
+    /** Returns the mean goodput of the iterations in Mbit/s, or NaN if the fork has none. A median would hide outages. */
+    public static double goodputMbit(final ForkResult fork) {
+        return fork.secondary(Metrics.GOODPUT.id()).map(ForkData::mean).orElse(Double.NaN);
     }
 
     /**

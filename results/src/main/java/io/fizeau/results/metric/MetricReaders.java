@@ -43,6 +43,7 @@ public final class MetricReaders {
             case SCORE -> ForkMetrics::score;
             case "bandwidth" ->
                 fork -> ForkMetrics.throughputPerSecond(fork) * row.key().messageBytes() / BYTES_PER_MB;
+            case "goodput" -> ForkMetrics::goodputMbit;
             case "batchBytes" -> MetricReaders::batchBytes;
             case "missing" -> OpenLoopMetrics::missingCount;
             case "model:goodput" -> modelValue(row);

@@ -113,7 +113,7 @@ final class Invariants {
         }
         final double goodputMbit = isThroughputOverLink(run, row, fork)
                 ? ForkMetrics.throughputPerSecond(fork) * row.key().number("messageBytes") * Byte.SIZE / 1e6
-                : ForkMetrics.secondary(fork, "goodput");
+                : ForkMetrics.goodputMbit(fork);
         return goodputMbit > BURST_TOLERANCE * linkMbit
                 ? Stream.of(Finding.invalid(
                         FindingKind.INVARIANT_VIOLATED,

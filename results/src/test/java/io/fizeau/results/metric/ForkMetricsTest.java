@@ -32,6 +32,21 @@ class ForkMetricsTest {
     }
 
     @Test
+    void shouldTakeTheRateOverALinkFromTheMeanGoodputOfTheIterations() {
+        final ForkResult fork = only(new RunFolderBuilder(temp)
+                .fork(
+                        0,
+                        "a.ThroughputBenchmark.oneWay",
+                        Map.of("transport", "tcp-nio", "messageBytes", "1000"),
+                        "thrpt",
+                        "{\"score\": 7, \"scoreUnit\": \"ops/s\", \"rawData\": [[7, 7, 7]]}",
+                        "{\"goodput\": {\"score\": 16, \"scoreUnit\": \"Mbit/s\", \"rawData\": [[22, 4, 22]]}}"));
+
+        assertThat(ForkMetrics.goodputMbit(fork)).isEqualTo(16);
+        assertThat(ForkMetrics.throughputPerSecond(fork)).isEqualTo(2_000);
+    }
+
+    @Test
     void shouldConvertUnits() {
         assertThat(ForkMetrics.timeNs(withUnit("us/op"))).isCloseTo(4500, within(1e-9));
         assertThat(ForkMetrics.throughputPerSecond(withUnit("us/op"))).isNaN();

@@ -44,8 +44,7 @@ final class TransportDiagnostics {
         findings.add(
                 keyAvailability.isAvailable()
                         ? DiagnosticFinding.ok("keys", "owner-only, created on first use")
-                        : DiagnosticFinding.warn(
-                                "keys", "unusable for TLS", keyAvailability.reason()));
+                        : DiagnosticFinding.warn("keys", "unusable for TLS", keyAvailability.reason()));
         OPTIONAL_FEATURES.forEach(feature -> firstTransportWith(registry, feature)
                 .ifPresent(transport -> findings.add(featureFinding(feature, transport))));
         // Groups by reason, so that each reason is printed once.

@@ -115,10 +115,10 @@ final class JmhSelection {
                 .filter(entry -> entry.getOperationsPerInvocation().hasValue())
                 .map(entry -> Suites.forPlanning(entry.getUsername()))
                 .toList();
-        // A batch could outlast the iteration. Only this benchmark takes its batch size from JMH.
         if (isImpaired()
                 && !options.getOperationsPerInvocation().hasValue()
-                && batchedSuites.equals(List.of(TransportSuites.ONE_WAY))) {
+                && !batchedSuites.isEmpty()
+                && batchedSuites.stream().allMatch(TransportSuites::isStream)) {
             arguments.addAll(List.of("-opi", "1"));
         }
         return arguments;

@@ -23,6 +23,7 @@ import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.IterationTimes;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.transports.link.LinkKind;
@@ -67,6 +68,9 @@ public final class SuitePlanner implements RowCatalog {
     private static final int SETUP_ROUND_TRIPS = 20;
     /** What an unsliced fork adds: it waits for the JIT compilers, or sets up its link and reads the counters. */
     private static final Duration UNSLICED_OVERHEAD = Duration.ofSeconds(2);
+
+    /** A rate that a link emulator on a slow host, and TCP under heavy loss, can sustain. */
+    private static final String DEFAULT_RATE_OVER_LINK = "500";
 
     private static final double MS_PER_SECOND = 1e3;
 
@@ -246,10 +250,13 @@ public final class SuitePlanner implements RowCatalog {
     private Map<String, List<String>> params(
             final SuiteRequest request, final String benchmark, final SuiteSettings settings) {
         final Map<String, List<String>> params = new LinkedHashMap<>(catalog.params(benchmark));
-        if (!Suites.forPlanning(benchmark).linkUse().isRequired()) {
+        final Suite suite = Suites.forPlanning(benchmark);
+        if (!suite.linkUse().isRequired()) {
             params.keySet().removeAll(Params.LINK_PARAMS);
             if (settings.impairments().isEmpty()) {
                 params.remove(IterationExtension.PARAM);
+            } else if (suite.equals(TransportSuites.OPEN_LOOP)) {
+                params.put(Params.RATE, List.of(DEFAULT_RATE_OVER_LINK));
             }
         }
         if (request.isSweep()) {

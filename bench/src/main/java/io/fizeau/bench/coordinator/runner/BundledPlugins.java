@@ -41,7 +41,8 @@ public final class BundledPlugins {
         }
         final List<Plugin> all = all(home, userPlugins);
         final boolean areAllKnown = missingNames.stream()
-                .allMatch(name -> all.stream().anyMatch(plugin -> plugin.providedNames().contains(name)));
+                .allMatch(name ->
+                        all.stream().anyMatch(plugin -> plugin.providedNames().contains(name)));
         return all.stream()
                 .filter(plugin -> !areAllKnown || !Collections.disjoint(plugin.providedNames(), missingNames))
                 .toList();

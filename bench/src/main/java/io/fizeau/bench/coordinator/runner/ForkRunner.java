@@ -300,8 +300,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                         .toArray(String[]::new))
                 .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
         row.params().forEach((name, value) -> options.param(name, value));
-        if (suite.equals(TransportSuites.ONE_WAY) && row.params().containsKey(Params.IMPAIR)) {
-            options.operationsPerInvocation(1); // a batch could outlast the iteration
+        if (TransportSuites.isStream(suite) && row.params().containsKey(Params.IMPAIR)) {
+            options.operationsPerInvocation(1);
         }
         launch.pluginTransport(row).filter(ConfiguredTransport::hasFixedRequest).ifPresent(transport -> {
             if (transport.runningServer().isPresent()) {

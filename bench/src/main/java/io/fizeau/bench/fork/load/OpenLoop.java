@@ -268,11 +268,11 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         return responseCount() >= sender.accepted();
     }
 
-    /** Returns {@link LatencyRecorder#tailEpisodes} of this phase's response times, summed over the connections. */
+    /** Returns {@link LatencyRecorder#tailEpisodes} of this phase's response times: the maximum over the connections, as in the report. */
     public long tailEpisodes(final double percentile) {
         long episodes = 0;
         for (int i = 0; i < trackers.size(); i++) {
-            episodes += trackers.get(i).responseTimes.tailEpisodes(percentile);
+            episodes = Math.max(episodes, trackers.get(i).responseTimes.tailEpisodes(percentile));
         }
         return episodes;
     }

@@ -119,7 +119,8 @@ class BenchmarksMainTest {
                 "roundtrip -p impair=none                              | ''",
                 "roundtrip -p impair=delay=1ms                         | -p transport=tcp-blocking,tcp-nio,aeron-udp",
                 "throughput -p impair=delay=1ms -p transport=udp       | -opi 1",
-                "throughput security -p impair=loss=1% -p transport=udp | ''"
+                "throughput security -p impair=loss=1% -p transport=udp | -opi 1",
+                "throughput connections -p impair=loss=1% -p transport=udp | ''"
             })
     void shouldAdaptTheDefaultsToAnImpairedLink(String arguments, String defaults) throws CommandLineOptionException {
         assertThat(String.join(" ", selection(arguments + " -p messageBytes=64").defaultArguments()))

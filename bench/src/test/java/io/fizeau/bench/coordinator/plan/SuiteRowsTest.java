@@ -101,7 +101,7 @@ class SuiteRowsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"roundtrip", "openloop", "throughput"})
-    void shouldAddOnlyTheParametersOfTheLinkToAnImpairedRow(String suite) {
+    void shouldChangeOnlyTheLinkAndTheRateOfAnImpairedRow(String suite) {
         Map<String, String> plain =
                 plan(suite, settings("tcp-nio", "", "", "")).rows().get(0).params();
         Map<String, String> impaired = plan(suite, settings("tcp-nio", "", "", "loss=1%"))
@@ -110,7 +110,10 @@ class SuiteRowsTest {
                 .params();
 
         assertThat(plain).doesNotContainKeys("impair", "congestion", "rtoMin", "maxExtension");
-        assertThat(impaired).containsAllEntriesOf(plain).containsKeys("impair", "congestion", "rtoMin");
+        assertThat(impaired).containsKeys("impair", "congestion", "rtoMin");
+        assertThat(plain)
+                .allSatisfy(
+                        (name, value) -> assertThat(impaired).containsEntry(name, name.equals("rate") ? "500" : value));
     }
 
     @Test
