@@ -56,7 +56,7 @@ final class OutcomeTable {
         for (final SuiteColumn column : SuiteTable.columns(evaluation, scenarios, false)) {
             addColumn(
                     column.heading(),
-                    column.metrics().equals(SuiteColumn.CPU.metrics())
+                    column.equals(SuiteColumn.CPU)
                             ? this::cpuTime
                             : member -> SuiteTable.text(evaluation, member, column));
         }

@@ -133,7 +133,12 @@ final class SuiteTable {
         final List<Metric> keyMetrics = Stream.concat(
                         suite.primaryMetrics().stream(), scenarios.stream().map(evaluation::leadMetric))
                 .toList();
-        final Set<String> keyMetricIds = keyMetrics.stream().map(Metric::id).collect(Collectors.toSet());
+        // The goodput is the throughput in the unit of a link.
+        final Set<String> keyMetricIds = keyMetrics.stream()
+                .flatMap(metric ->
+                        metric.equals(Metrics.THROUGHPUT) ? Stream.of(metric, Metrics.GOODPUT) : Stream.of(metric))
+                .map(Metric::id)
+                .collect(Collectors.toSet());
         final List<SuiteColumn> declaredColumns = new ArrayList<>();
         for (final SuiteColumn column : suite.columns()) {
             final boolean isKeyColumn = column.metrics().size() == 1
