@@ -22,7 +22,12 @@ final class RunCommands {
         CliOutcome assertNoCrash() {
             assertThat(String.join("\n", errors)).doesNotContain("cannot be processed", "\tat ");
             assertThat(out + errors).doesNotContain("\033");
-            assertThat(status).isBetween(0, 2);
+            if (status == ExitStatus.INVALID) {
+                // A stored run may ask for the gate, which a damaged row leaves undecided.
+                assertThat(errors).anyMatch(line -> line.startsWith("Regression gate: UNDECIDED"));
+            } else {
+                assertThat(status).isBetween(0, 2);
+            }
             return this;
         }
     }
