@@ -67,6 +67,9 @@ final class ExperimentCommand implements Callable<Integer> {
     @Option(names = "--control-socket", hidden = true)
     private @Nullable Path controlSocket;
 
+    @Option(names = "--bundled-plugin", hidden = true)
+    private List<String> bundledPlugins = new ArrayList<>();
+
     @Option(names = "--resolved-experiment", hidden = true)
     private @Nullable Path resolvedExperiment;
 
@@ -187,6 +190,7 @@ final class ExperimentCommand implements Callable<Integer> {
         return new DispatchSettings(
                 Optional.ofNullable(controlSocket),
                 Optional.ofNullable(resolvedExperiment),
+                List.copyOf(bundledPlugins),
                 expectsHeartbeat,
                 numbers.get(0),
                 numbers.get(1));

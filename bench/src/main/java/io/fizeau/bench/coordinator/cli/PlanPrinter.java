@@ -295,7 +295,7 @@ record PlanPrinter(RunContext context) implements RunListener {
             println("Conformance tests: "
                     + (experiment.get(SKIP_TCK)
                             ? "skipped"
-                            : "once for each transport and build; not in the estimate"));
+                            : "only for your plug-ins and other library versions, once per build; not in the estimate"));
         }
     }
 

@@ -250,7 +250,7 @@ public final class ExperimentKeys {
             FOR_TRANSPORTS,
             ValueType.FLAG,
             "",
-            "do not run the conformance tests (TCK); the results of untested transports are marked invalid");
+            "do not run the conformance tests (TCK) on your plug-in or another library version; its results are marked invalid");
     public static final ExperimentKey<String> LABEL = advanced(
             "label",
             FOR_ALL,

@@ -5,14 +5,14 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 /**
  * The TCK result of a transport in the run manifest.
  *
- * @param verdict {@code PASSED}, {@code FAILED} or {@code NOT_RUN}.
+ * @param verdict {@code PASSED}, {@code FAILED}, {@code NOT_RUN} or {@code NOT_APPLICABLE}.
  * @param passed the number of passed tests.
  * @param failed the number of failed tests.
  * @param skipped the number of tests that do not apply.
  * @param detail the first failure, or the reason why the TCK did not run; otherwise empty.
  */
 public record TckEntry(String verdict, int passed, int failed, int skipped, String detail) {
-    /** The entry of a transport whose server must get only the user's request. */
+    /** The entry of a transport that ships with Fizeau, or whose server must get only the user's request. */
     public static final TckEntry NOT_APPLICABLE = new TckEntry("NOT_APPLICABLE", 0, 0, 0, "");
 
     /** Returns whether all applicable tests passed. */

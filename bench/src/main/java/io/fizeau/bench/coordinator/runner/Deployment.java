@@ -58,8 +58,8 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
     }
 
     /**
-     * Returns the manifest entries for the variant's transports. Runs the TCK for each transport that has no cached
-     * result, which takes several seconds.
+     * Returns the manifest entries for the variant's transports. Runs the TCK for each transport that requires it
+     * and has no cached result, which takes several seconds.
      *
      * @param cacheDirectory the directory of cached TCK results.
      * @param skipTck true to use only cached results.
@@ -73,8 +73,9 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
             final ProgressListener progress,
             final GracefulShutdown shutdown) {
         final Transports registry = registry(launch);
-        final TckCache tckCache = new TckCache(
-                cacheDirectory, registry, launch.swap().libraries().isEmpty() ? build.jarSha256() : launch.codeHash());
+        final boolean hasOtherLibraries = !launch.swap().libraries().isEmpty();
+        final TckCache tckCache =
+                new TckCache(cacheDirectory, registry, hasOtherLibraries ? launch.codeHash() : build.jarSha256());
         final TckResults tckResults =
                 variant.build().isEmpty() && launch.plugins().equals(PluginLoader.currentPropertyValue())
                         ? new TckResults(tckCache, progress, shutdown)
@@ -87,7 +88,9 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
                     registry,
                     transport,
                     metadata,
-                    transport.hasFixedRequest() ? TckEntry.NOT_APPLICABLE : tck.apply(transport),
+                    TckResults.isRequired(transport, pluginNames, hasOtherLibraries)
+                            ? tck.apply(transport)
+                            : TckEntry.NOT_APPLICABLE,
                     pluginNames));
         });
         return entries;

@@ -236,10 +236,15 @@ public final class SuiteSource implements BenchmarkSource {
                                 PAYLOAD,
                                 samples.map(host::path).map(Path::toString).stream()
                                         .toList());
-                final String command = experiment.kind().command();
-                final String file =
-                        host.write("client.yaml", ExperimentYaml.write(onHost)).toString();
-                return context.shouldWait() ? List.of(command, "--wait", file) : List.of(command, file);
+                final List<String> arguments =
+                        new ArrayList<>(List.of(experiment.kind().command()));
+                variants.bundledPluginsOnHost(host).forEach(path -> arguments.add("--bundled-plugin=" + path));
+                if (context.shouldWait()) {
+                    arguments.add("--wait");
+                }
+                arguments.add(
+                        host.write("client.yaml", ExperimentYaml.write(onHost)).toString());
+                return arguments;
             });
         }
     }

@@ -79,7 +79,7 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
         digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + ServerSpecs.client(transports.resolve(spec)))
                 .getBytes(StandardCharsets.UTF_8));
         // Includes only the plug-ins that provide the transport or its layers.
-        for (final Object component : components(transports, spec)) {
+        for (final Object component : components(spec)) {
             if (SimpleTransportAdapter.providerClass(component).getClassLoader() instanceof PluginLoader plugin) {
                 digest.update(hash(plugin).getBytes(StandardCharsets.UTF_8));
             }
@@ -88,7 +88,7 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
     }
 
     /** Returns the transport and the layers of a spec. */
-    static List<Object> components(final Transports transports, final String spec) {
+    private List<Object> components(final String spec) {
         final ConfiguredTransport resolved = transports.resolve(spec);
         final List<Object> components = new ArrayList<>(List.of(resolved.transport()));
         resolved.spec()

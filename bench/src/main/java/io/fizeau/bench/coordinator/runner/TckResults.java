@@ -8,11 +8,10 @@ import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.registry.Transports;
 import io.fizeau.core.tck.TckReport;
 import io.fizeau.core.tck.TckRunner;
-import io.fizeau.core.tck.TckTestResult;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -26,11 +25,23 @@ import java.util.function.Consumer;
  */
 public record TckResults(TckCache cache, ProgressListener progress, GracefulShutdown shutdown, TckExecutor executor) {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String BUILT_IN_PACKAGE = "io.fizeau.transports.";
 
     /** Creates an instance that runs the TCK of this build in this process. */
     public TckResults(final TckCache cache, final ProgressListener progress, final GracefulShutdown shutdown) {
         this(cache, progress, shutdown, TckResults::run);
+    }
+
+    /**
+     * Returns whether a run needs the TCK result of a transport. Fizeau's own tests cover the code that it ships.
+     *
+     * @param pluginNames the transports and layers that the plug-ins of the user provide.
+     * @param hasOtherLibraries whether the transport runs with other versions of libraries.
+     */
+    static boolean isRequired(
+            final ConfiguredTransport transport, final Set<String> pluginNames, final boolean hasOtherLibraries) {
+        return !transport.hasFixedRequest()
+                && (hasOtherLibraries
+                        || TransportEntries.usesPlugin(ConfiguredCluster.transportOf(transport), pluginNames));
     }
 
     /** Returns the TCK result of a transport. Runs the TCK unless the result is cached. */
@@ -80,21 +91,8 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
     }
 
     private static TckEntry run(final String spec, final Consumer<String> onTest) {
-        final ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        final Consumer<TckTestResult> progress = outcome -> onTest.accept(outcome.name());
-        return toEntry(
-                isBuiltIn(spec)
-                        ? TckRunner.runEssential(spec, loader, progress)
-                        : TckRunner.run(spec, loader, progress));
-    }
-
-    /**
-     * Returns whether the transport and all its layers are built in, so that the build has already run the full TCK on
-     * them.
-     */
-    static boolean isBuiltIn(final String spec) {
-        return TckCache.components(Transports.installed(), spec).stream()
-                .allMatch(part -> part.getClass().getPackageName().startsWith(BUILT_IN_PACKAGE));
+        return toEntry(TckRunner.run(
+                spec, Thread.currentThread().getContextClassLoader(), outcome -> onTest.accept(outcome.name())));
     }
 
     /** A strategy for running the TCK, either in this process or in another build. */

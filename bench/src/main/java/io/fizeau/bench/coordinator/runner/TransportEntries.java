@@ -33,10 +33,7 @@ final class TransportEntries {
             final Set<String> pluginNames) {
         final Map<String, Object> fields = new LinkedHashMap<>(metadata);
         fields.put("tck", tckResult);
-        fields.put(
-                "plugin",
-                pluginNames.contains(transport.spec().transport().name())
-                        || transport.spec().layers().stream().anyMatch(layer -> pluginNames.contains(layer.name())));
+        fields.put("plugin", usesPlugin(transport, pluginNames));
         registry.baselineOf(transport)
                 .ifPresent(baseline -> fields.put("baseSpec", baseline.spec().text()));
         fields.put("serverOptions", ServerSpecs.optionNames(transport.transport()));
@@ -44,5 +41,11 @@ final class TransportEntries {
             fields.put("titleOption", HttpClientOptions.URL.name());
         }
         return JSON.convertValue(fields, MeasuredTransportEntry.class);
+    }
+
+    /** Returns whether the transport or one of its layers has one of the names. */
+    static boolean usesPlugin(final ConfiguredTransport transport, final Set<String> pluginNames) {
+        return pluginNames.contains(transport.spec().transport().name())
+                || transport.spec().layers().stream().anyMatch(layer -> pluginNames.contains(layer.name()));
     }
 }

@@ -70,6 +70,7 @@ final class VariantSet {
      */
     VariantSet(final Experiment requested, final List<String> transports, final RunContext context) {
         this.context = context;
+        bundledPaths.addAll(context.dispatch().bundledPlugins());
         final List<PlannedVariant> declared = requested.isDefault(AGAINST)
                 ? requested.declaredVariants()
                 : against(requested.get(AGAINST), requested.get(PLUGIN));
@@ -412,14 +413,22 @@ final class VariantSet {
 
     /** Returns a variant with the paths of a host on which the {@link #files} are installed. */
     PlannedVariant onHost(final PlannedVariant variant, final ClientFiles host) {
-        final List<String> classPaths = new ArrayList<>();
-        for (final Plugin plugin : plugins(variant)) {
-            classPaths.add(PluginLoader.toPropertyValue(
-                    List.of(plugin.classPath().stream().map(host::path).toList())));
-        }
+        final List<String> classPaths = variant.plugins().stream()
+                .map(path -> classPathOnHost(path, host))
+                .toList();
         final ExternalBuild build = builds.get(variant.build());
         return variant.withBuild(
                         build == null ? variant.build() : host.path(build.jar()).toString())
                 .withPlugins(classPaths);
+    }
+
+    /** Returns the class paths that the bundled plug-ins have on a host, where they would pass for the user's. */
+    List<String> bundledPluginsOnHost(final ClientFiles host) {
+        return bundledPaths.stream().map(path -> classPathOnHost(path, host)).toList();
+    }
+
+    private String classPathOnHost(final String pluginPath, final ClientFiles host) {
+        return PluginLoader.toPropertyValue(
+                List.of(plugin(pluginPath).classPath().stream().map(host::path).toList()));
     }
 }

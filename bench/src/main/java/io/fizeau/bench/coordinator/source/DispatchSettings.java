@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.source;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -8,6 +9,7 @@ import java.util.Optional;
  *
  * @param controlSocket the socket through which the coordinator starts servers.
  * @param storedExperiment the experiment as the coordinator resolved it. The run folder stores it instead of this process's own.
+ * @param bundledPlugins the class paths of the experiment's plug-ins that ship with Fizeau.
  * @param expectsHeartbeat whether this process ends when the heartbeat on its standard input does.
  * @param part the zero-based number of this Slurm part of a jar.
  * @param partCount the number of parts among which the jar's benchmarks are divided.
@@ -15,9 +17,11 @@ import java.util.Optional;
 public record DispatchSettings(
         Optional<Path> controlSocket,
         Optional<Path> storedExperiment,
+        List<String> bundledPlugins,
         boolean expectsHeartbeat,
         int part,
         int partCount) {
     /** The settings of a process that the user started. */
-    public static final DispatchSettings NONE = new DispatchSettings(Optional.empty(), Optional.empty(), false, 0, 1);
+    public static final DispatchSettings NONE =
+            new DispatchSettings(Optional.empty(), Optional.empty(), List.of(), false, 0, 1);
 }

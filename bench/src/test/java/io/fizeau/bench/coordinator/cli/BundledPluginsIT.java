@@ -109,18 +109,19 @@ class BundledPluginsIT {
 
     @Test
     void shouldShowThatNettyFellBackToNio() throws IOException, InterruptedException {
-        String arguments = "run --skip-tck --rounds 1 --suites roundtrip --sizes 32 --transports netty"
+        String arguments = "run --rounds 1 --suites roundtrip --sizes 32 --transports netty"
                 + " --jvm-args=-Dio.netty.transport.noNative=true -- -wi 0 -i 1 -r 100ms";
         try (FizeauProcess fizeau = FizeauProcess.start(home, arguments.split(" "))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             assertThat(fizeau.out().replaceAll("\\s+", " ")).contains("Netty uses NIO");
+            assertThat(fizeau.out() + fizeau.err()).doesNotContain("conformance tests");
         }
     }
 
     @Test
     @Tag("ci")
     void shouldMeasureOnTheLibrarysEventLoopThreadsWithoutFurtherOptions() throws IOException, InterruptedException {
-        String arguments = "run --skip-tck --rounds 1 --suites roundtrip --sizes 32 --transports netty,grpc?rpc=unary"
+        String arguments = "run --rounds 1 --suites roundtrip --sizes 32 --transports netty,grpc?rpc=unary"
                 + " -- -wi 0 -i 1 -r 100ms";
         try (FizeauProcess fizeau = FizeauProcess.start(home, arguments.split(" "))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();

@@ -42,7 +42,6 @@ class KeysIT {
                 "64",
                 "--rounds",
                 "1",
-                "--skip-tck",
                 "--",
                 "-w",
                 "20ms",

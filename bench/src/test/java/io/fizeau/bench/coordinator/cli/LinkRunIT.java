@@ -43,7 +43,6 @@ class LinkRunIT {
                 "2",
                 "--seed",
                 "1",
-                "--skip-tck",
                 "--",
                 "-wi",
                 "0",
@@ -87,7 +86,6 @@ class LinkRunIT {
                 "roundtrip",
                 "--transports",
                 "tcp-nio",
-                "--skip-tck",
                 "--",
                 "-r",
                 "20s")) {

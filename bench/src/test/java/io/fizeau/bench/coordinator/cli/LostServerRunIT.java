@@ -42,7 +42,6 @@ class LostServerRunIT {
                 "2k",
                 "--rounds",
                 "2",
-                "--skip-tck",
                 "--",
                 "-wi",
                 "0",

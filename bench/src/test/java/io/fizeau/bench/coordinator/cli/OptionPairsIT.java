@@ -128,7 +128,7 @@ class OptionPairsIT {
                 .orElseThrow();
         Map<String, String[]> params = benchmark.getParams().orElse(Map.of());
         List<String> lines = new ArrayList<>(combination);
-        lines.addAll(List.of("suites: " + benchmark.getUsername(), "rounds: 1", "skipTck: true"));
+        lines.addAll(List.of("suites: " + benchmark.getUsername(), "rounds: 1"));
         if (params.containsKey("transport") && combination.get(1).isEmpty()) {
             lines.add("transports: "
                     + Stream.of(params.get("transport"))

@@ -17,7 +17,7 @@ class PortablePlatformIT {
 
     @Test
     void shouldMeasureWithKeysAndUnixSocketsAndClaimNoStallDetection() throws Exception {
-        String out = run("run --suites roundtrip --sizes 32 --transports tcp-nio,tls-nio,uds --rounds 1 --skip-tck"
+        String out = run("run --suites roundtrip --sizes 32 --transports tcp-nio,tls-nio,uds --rounds 1"
                 + " -- -wi 1 -w 100ms -i 1 -r 100ms");
 
         assertThat(out)

@@ -121,7 +121,7 @@ class RecoveryRunIT {
 
     private int run(String arguments) throws IOException, InterruptedException {
         try (FizeauProcess fizeau =
-                FizeauProcess.start(home, ("run --suites recovery --skip-tck --rounds 1 " + arguments).split(" "))) {
+                FizeauProcess.start(home, ("run --suites recovery --rounds 1 " + arguments).split(" "))) {
             int status = fizeau.exitStatus();
             output = fizeau.out() + fizeau.err();
             return status;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.PluginJar.Plugged;
+import io.fizeau.bench.coordinator.hosts.PluggedLayer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -145,13 +146,13 @@ class RunCommandIT {
 
     @Test
     void shouldMeasureASuiteAndFailForAnInvalidRowInStrictMode() throws IOException, InterruptedException {
-        // Without the TCK, every row is invalid.
-        String command =
-                "run --suites roundtrip --transports tcp-nio --rounds 1 --skip-tck --strict -- -w 20ms -r 100ms";
+        // Without the TCK, a plug-in's row is invalid.
+        String command = "run --suites roundtrip --transports tcp-nio+plugged --rounds 1 --skip-tck --strict --plugin "
+                + PluggedLayer.writeJar(Files.createDirectory(home.resolve("layer"))) + " -- -w 20ms -r 100ms";
         try (FizeauProcess fizeau = FizeauProcess.start(home, command.split(" "))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(3);
             assertThat(count(json("manifest.json"), "OK")).isEqualTo(1);
-            assertThat(fizeau.out()).contains("Round trip");
+            assertThat(fizeau.out()).contains("Round trip", "conformance tests not run");
         }
     }
 

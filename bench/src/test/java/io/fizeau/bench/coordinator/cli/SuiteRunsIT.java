@@ -51,7 +51,7 @@ class SuiteRunsIT {
         List<Suite> suites = BuiltInSuites.all().stream()
                 .filter(suite -> link(suite).equals(link))
                 .toList();
-        List<String> lines = new ArrayList<>(List.of("skipTck: true", "rounds: 1", "link: " + link));
+        List<String> lines = new ArrayList<>(List.of("rounds: 1", "link: " + link));
         lines.add("suites: "
                 + suites.stream().map(suite -> suite.descriptor().benchmark()).toList());
         lines.add("perSuite:");

@@ -62,7 +62,7 @@ class TimelineIT {
     }
 
     private List<TimelineBin> timeline(String arguments) throws Exception {
-        try (FizeauProcess fizeau = FizeauProcess.start(home, ("run --rounds 1 --skip-tck " + arguments).split(" "))) {
+        try (FizeauProcess fizeau = FizeauProcess.start(home, ("run --rounds 1 " + arguments).split(" "))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
         }
         try (Stream<Path> runs = Files.list(home.resolve("results/runs"))) {

@@ -24,7 +24,7 @@ public final class PluggedLayer extends PassThroughLayer {
         return message -> {};
     }
 
-    static Path writeJar(Path directory) throws IOException {
+    public static Path writeJar(Path directory) throws IOException {
         Path jar = directory.resolve("plugged.jar");
         String parent = PassThroughLayer.class.getName();
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {

@@ -22,7 +22,6 @@ class SlurmIT {
             "tls-blocking",
             "--suites",
             "roundtrip",
-            "--skip-tck",
             "--rounds",
             "1",
             "--",

@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.run;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
@@ -137,8 +136,7 @@ class PipelineIT {
                 .with(TRANSPORTS, List.of("tcp-nio"))
                 .with(SWEEP_FROM, "10k")
                 .with(SWEEP_PRECISION, 0.2)
-                .with(SWEEP_ROUNDS, 1)
-                .with(SKIP_TCK, true);
+                .with(SWEEP_ROUNDS, 1);
 
         assertThat(run(experiment, ExitStatus.OK)).contains("28.28k/s was sustained by all forks, 33.63k/s failed");
         assertRepeatable(Experiment.ofSweep());

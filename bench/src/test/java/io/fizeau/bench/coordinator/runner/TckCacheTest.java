@@ -2,10 +2,7 @@ package io.fizeau.bench.coordinator.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.coordinator.cli.PluginJar;
-import io.fizeau.bench.coordinator.cli.RareFaultLayer;
 import io.fizeau.bench.coordinator.runfolder.TckEntry;
-import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,19 +60,5 @@ class TckCacheTest {
         }
 
         assertThat(cache.find("tcp-nio")).isEmpty();
-    }
-
-    /** A third-party layer makes a built-in transport count as new. */
-    @Test
-    void shouldRunFullTckUnlessAllPartsAreBuiltIn(@TempDir Path plugins) throws IOException {
-        Path layer = PluginJar.ofLayer(plugins, RareFaultLayer.class);
-        System.setProperty(PluginLoader.PROPERTY, layer.toString());
-        try {
-            assertThat(TckResults.isBuiltIn("tcp-nio+crc32c")).isTrue();
-            assertThat(TckResults.isBuiltIn("tcp-nio+rare")).isFalse();
-            assertThat(TckResults.isBuiltIn("faulty")).isFalse();
-        } finally {
-            System.clearProperty(PluginLoader.PROPERTY);
-        }
     }
 }

@@ -34,7 +34,7 @@ interface ContractContext {
      */
     long SEND_TIME_BUDGET_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** The tag of the tests that a transport must pass on this host for its benchmark results to be meaningful. */
+    /** The tag of the tests of message sizes, ordering, integrity and back pressure, which a quick build selects. */
     String ESSENTIAL = "essential";
 
     /** The display name pattern of parameterised tests. */

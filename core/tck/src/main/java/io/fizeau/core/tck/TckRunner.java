@@ -20,7 +20,6 @@ import org.junit.platform.engine.support.store.Namespace;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.PostDiscoveryFilter;
-import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherConfig;
@@ -65,28 +64,8 @@ public final class TckRunner {
             final String nameFilter,
             final Consumer<TckTestResult> onResult) {
         final String lowerCaseFilter = nameFilter.toLowerCase(Locale.ROOT);
-        return run(
-                spec, loader, methodFilter(test -> test.toLowerCase(Locale.ROOT).contains(lowerCaseFilter)), onResult);
-    }
-
-    /**
-     * Runs only the essential tests: message sizes, ordering and integrity, and back pressure. Use this for a transport
-     * that passed the whole TCK at build time.
-     *
-     * @param loader the class loader that provides the transport.
-     * @param onResult receives each result as its test completes.
-     * @throws io.fizeau.core.error.TransportException if the spec cannot be resolved.
-     */
-    public static TckReport runEssential(
-            final String spec, final ClassLoader loader, final Consumer<TckTestResult> onResult) {
-        return run(spec, loader, TagFilter.includeTags(ContractContext.ESSENTIAL), onResult);
-    }
-
-    private static TckReport run(
-            final String spec,
-            final ClassLoader loader,
-            final PostDiscoveryFilter filter,
-            final Consumer<TckTestResult> onResult) {
+        final PostDiscoveryFilter filter =
+                methodFilter(test -> test.toLowerCase(Locale.ROOT).contains(lowerCaseFilter));
         final Thread current = Thread.currentThread();
         final ClassLoader previous = current.getContextClassLoader();
         current.setContextClassLoader(loader);

@@ -19,7 +19,7 @@ class ClusterHostsIT {
     void shouldKillAndStopNodesOnSeparateHostsAndRedactEveryFile() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
             FizeauProcess run = hosts.fizeau(
-                    "run --hosts localhost,root@box1,box2 --rounds 1 --redact --skip-tck --suites failover --transports tcp-nio+raft",
+                    "run --hosts localhost,root@box1,box2 --rounds 1 --redact --suites failover --transports tcp-nio+raft",
                     List.of("--", "-wi", "0", "-i", "1"),
                     "-r",
                     "100ms");

@@ -22,8 +22,7 @@ class FanOutRunIT {
     /** These buffers hold about ten messages of 8 KiB. */
     private static final String SMALL_BUFFERS = "?sendBuffer=32768&receiveBuffer=32768";
 
-    /** The conformance tests take longer than a round, and only a ratio needs valid rows. */
-    private static final String UNCHECKED_ROUND = "--rounds 1 --skip-tck";
+    private static final String ONE_ROUND = "--rounds 1";
 
     @TempDir
     Path home;
@@ -62,7 +61,7 @@ class FanOutRunIT {
     @Test
     void shouldEndAForkWhosePublisherIsBlockedInASend() throws Exception {
         // At 1 msg/s, the slow subscriber would need more than 15 minutes.
-        run("tcp-blocking" + SMALL_BUFFERS, 8192, UNCHECKED_ROUND, "1");
+        run("tcp-blocking" + SMALL_BUFFERS, 8192, ONE_ROUND, "1");
 
         JsonNode p50 = find("1", "p50");
         assertThat(p50.path("value").asDouble()).isCloseTo(1e9, withinPercentage(1));
@@ -73,7 +72,7 @@ class FanOutRunIT {
 
     @Test
     void shouldWarnIfBuffersHideTheSlowSubscriber() throws Exception {
-        run("tcp-nio", 32, UNCHECKED_ROUND, "500");
+        run("tcp-nio", 32, ONE_ROUND, "500");
 
         assertThat(find("500", "p50").path("findings").toString()).contains("SLOW_SUBSCRIBER_HIDDEN");
         assertThat(find("500", "p50").path("lower_bound").asBoolean()).isTrue();

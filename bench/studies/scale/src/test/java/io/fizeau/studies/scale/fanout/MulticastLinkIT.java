@@ -29,7 +29,7 @@ class MulticastLinkIT {
         Availability tun = Links.named("tun").availability();
         assumeTrue(tun.isAvailable(), tun::reason);
         String command =
-                "run --suites fanout --transports udp?group=multicast,aeron-udp?group=multicast --rates 200 --impair down.drops=150;151;170 --rounds 1 --skip-tck --out "
+                "run --suites fanout --transports udp?group=multicast,aeron-udp?group=multicast --rates 200 --impair down.drops=150;151;170 --rounds 1 --out "
                         + home.resolve("runs") + " -- -wi 0 -r 2s -p subscribers=2 -p impaired=one -p deadline=5s";
         try (FizeauProcess process = FizeauProcess.start(home, command.split(" "))) {
             assertThat(process.exitStatus()).as(process.out() + process.err()).isZero();

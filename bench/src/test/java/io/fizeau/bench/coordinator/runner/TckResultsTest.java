@@ -15,10 +15,27 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-class TckOfServersTest {
+class TckResultsTest {
+    @ParameterizedTest
+    @CsvSource({
+        "tcp-nio+crc32c, other,   false, false",
+        "tcp-nio+crc32c, tcp-nio, false, true",
+        "tcp-nio+crc32c, crc32c,  false, true",
+        "tcp-nio+raft,   raft,    false, false",
+        "aeron-udp,      other,   true,  true"
+    })
+    void shouldRequireTheTckOnlyForAUsersPluginOrOtherLibraries(
+            String spec, String pluginName, boolean hasOtherLibraries, boolean isRequired) {
+        assertThat(TckResults.isRequired(Transports.installed().resolve(spec), Set.of(pluginName), hasOtherLibraries))
+                .isEqualTo(isRequired);
+    }
+
     @Test
     void shouldTestAClientOnceForAllItsServers(@TempDir Path directory) {
         Transports registry = Transports.of(List.of(new SimpleTransportAdapter(new EchoPlugin())), List.of());
