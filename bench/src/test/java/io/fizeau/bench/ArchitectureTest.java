@@ -21,6 +21,7 @@ import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.fizeau.bench.agent.ForkExit;
 import io.fizeau.core.connection.BaseConnection;
 import io.fizeau.core.layer.LayeredConnection;
 import io.fizeau.core.transport.Connection;
@@ -377,6 +378,7 @@ class ArchitectureTest {
         noClasses()
                 .that(not(resideInAPackage("io.fizeau.bench.coordinator.cli..")
                         .or(describe("have a main", ArchitectureTest::isMain))
+                        .or(type(ForkExit.class))
                         .or(type(HeartbeatInputStream.class))))
                 .should()
                 .callMethod(System.class, "exit", int.class)

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.agent.BenchmarkListMain;
 import io.fizeau.bench.agent.CpuThrottling;
+import io.fizeau.bench.agent.ForkExit;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.HotSpotPerfCounters;
 import io.fizeau.bench.agent.JitCompilers;
@@ -36,6 +37,7 @@ final class AgentWorkspace implements AutoCloseable {
     private static final List<Class<?>> AGENT_CLASSES = List.of(
             BenchmarkListMain.class,
             CpuThrottling.class,
+            ForkExit.class,
             ForkFile.class,
             HotSpotPerfCounters.class,
             JitCompilers.class,

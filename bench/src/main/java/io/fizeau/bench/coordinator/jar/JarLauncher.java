@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.bench.agent.ForkExit;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.agent.SliceExecutor;
@@ -71,10 +72,12 @@ final class JarLauncher implements ForkLauncher {
 
     private ForkOutcome runOnce(final JarFork fork, final List<String> jmhOptions, final List<String> jvmOptions) {
         final Path directory = newDirectory();
+        final List<String> options = new ArrayList<>(List.of("-prof", ForkExit.class.getName()));
+        options.addAll(jmhOptions);
         final JarProcess process = start(
                 fork,
                 directory,
-                settings(fork, directory, jmhOptions, jvmOptions),
+                settings(fork, directory, options, jvmOptions),
                 AgentWorkspace.runnerJvm(fork.variant(), fork.catalog().jmhProperties()));
         final boolean hasExited;
         try (process) {

@@ -294,6 +294,26 @@ class JarRunIT {
                 .isEqualTo(library.equals("bare.jar"));
     }
 
+    @Tag("ci")
+    @Test
+    void shouldEndAForkThatLeavesAThreadRunningAndRunItsShutdownHooks() throws Exception {
+        Path marker = home.resolve("hook");
+        JmhJar.write(jars.resolve("stray.jar"), """
+                static {
+                    Thread stray = new Thread(new java.util.concurrent.Semaphore(0)::acquireUninterruptibly);
+                    stray.setDaemon(false);
+                    stray.start();
+                    Runtime.getRuntime().addShutdownHook(new Thread(new java.io.File("%s")::mkdir));
+                }
+                @Benchmark @BenchmarkMode(Mode.SingleShotTime) public void once() {}
+                """.formatted(marker));
+
+        run("run JARS/stray.jar --against self --rounds 1 --" + SHORT_FORKS, 0);
+
+        assertThat(runFolder().resolve("jmh.log")).content().doesNotContain("shutdown timeout");
+        assertThat(marker).exists();
+    }
+
     private String run(String command, int status) throws Exception {
         Function<List<String>, ProcessBuilder> withHomeOnPath = words -> {
             ProcessBuilder builder = new ProcessBuilder(words);
