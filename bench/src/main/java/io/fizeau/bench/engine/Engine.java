@@ -116,6 +116,7 @@ public final class Engine {
 
     /** Returns the time spent on the recorded forks, which excludes the time for which the run was suspended. */
     private Duration runRound(final int round, final Predicate<PlannedRow> isNeeded) {
+        scenarioRunner.beginRound(round, isNeeded);
         final int firstIndex = writer.forkCount();
         Duration elapsedTime = Duration.ZERO;
         for (final List<PlannedRow> scenario : schedule.executionOrder(round)) {

@@ -1,6 +1,9 @@
 package io.fizeau.bench.engine;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /** Starts the forks of one variant. Called by one thread. */
 public interface ForkLauncher {
@@ -12,6 +15,18 @@ public interface ForkLauncher {
      * @return the outcome. A failed fork does not throw.
      */
     ForkOutcome run(PlannedRow row, int index, int round);
+
+    /**
+     * Runs one fork without slices, which measures the first row and any of the others that can share its JVMs.
+     *
+     * @param indexes returns the position that names a row's files.
+     * @return the outcomes of the measured rows; after a failure, only that of the row during which the fork failed.
+     * @implSpec the default measures only the first row.
+     */
+    default Map<PlannedRow, ForkOutcome> runShared(
+            final List<PlannedRow> rows, final ToIntFunction<PlannedRow> indexes, final int round) {
+        return Map.of(rows.get(0), run(rows.get(0), indexes.applyAsInt(rows.get(0)), round));
+    }
 
     /**
      * Starts a row's fork, which warms up and then waits for its first slice. The caller closes it.

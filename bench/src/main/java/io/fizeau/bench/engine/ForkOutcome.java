@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -76,11 +77,13 @@ public record ForkOutcome(
         return isOk() && !hasViolation();
     }
 
-    /** Returns the time during which at least one of the forks was running. The forks must be sorted by start time. */
+    /** Returns the time during which at least one of the forks was running. */
     static Duration wallClockTime(final Collection<ForkOutcome> forks) {
         Duration elapsedTime = Duration.ZERO;
         Instant coveredEnd = Instant.MIN;
-        for (final ForkOutcome fork : forks) {
+        for (final ForkOutcome fork : forks.stream()
+                .sorted(Comparator.comparing(ForkOutcome::startedAt))
+                .toList()) {
             final Instant coveredStart = Collections.max(List.of(coveredEnd, fork.startedAt()));
             coveredEnd = Collections.max(List.of(coveredStart, fork.endedAt()));
             elapsedTime = elapsedTime.plus(Duration.between(coveredStart, coveredEnd));

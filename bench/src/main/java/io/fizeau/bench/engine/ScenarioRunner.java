@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Measures the rows of one scenario in one round: in time slices where possible, and otherwise one fork at a time. It
@@ -37,6 +38,7 @@ final class ScenarioRunner implements AutoCloseable {
     private final ProgressListener progress;
     private final BooleanSupplier isStopped;
     private final SpareGroups spareGroups;
+    private final UnslicedForks unslicedForks;
     private final Map<PlannedRow, String> unsliceableReasons = new HashMap<>();
     private final Set<PlannedRow> confirmedRows = new HashSet<>(); // their control has agreed with the slices
     private final Map<PlannedRow, Long> residentBytesByRow = new HashMap<>();
@@ -69,7 +71,16 @@ final class ScenarioRunner implements AutoCloseable {
         this.progress = progress;
         this.isStopped = isStopped;
         this.spareGroups = new SpareGroups(writer);
+        this.unslicedForks = new UnslicedForks(writer, isStopped);
         unsliceableReasons.putAll(schedule.unslicedReasons());
+    }
+
+    /** Announces the rows that a round needs, because rows of several scenarios may share a fork. */
+    void beginRound(final int round, final Predicate<PlannedRow> isNeeded) {
+        unslicedForks.beginRound(schedule.executionOrder(round).stream()
+                .flatMap(List::stream)
+                .filter(isNeeded)
+                .toList());
     }
 
     /**
@@ -340,7 +351,7 @@ final class ScenarioRunner implements AutoCloseable {
     private ForkOutcome runUnsliced(
             final PlannedRow row, final int index, final int round, final String defaultReason) {
         progress.onForkStart(index, round, row);
-        final ForkOutcome outcome = launcher(row).run(row, index, round);
+        final ForkOutcome outcome = unslicedForks.measure(launcher(row), row, index, round);
         final String reason = unsliceableReasons.getOrDefault(row, defaultReason);
         return reason.isEmpty() ? outcome : outcome.withNotes(Map.of(Slices.UNSLICED_NOTE, reason));
     }
@@ -352,5 +363,6 @@ final class ScenarioRunner implements AutoCloseable {
     @Override
     public void close() {
         spareGroups.close();
+        unslicedForks.close();
     }
 }

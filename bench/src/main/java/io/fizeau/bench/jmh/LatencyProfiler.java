@@ -8,7 +8,9 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -27,17 +29,20 @@ import org.openjdk.jmh.runner.IterationType;
  * {@link IterationMetrics}.
  *
  * <p>{@code -prof io.fizeau.bench.jmh.LatencyProfiler:hlog=DIR;prefix=TEXT} also writes each fork's histogram logs. The
- * default prefix is the benchmark name and the fork's PID.
+ * default prefix is the benchmark name and the fork's PID. Several prefixes, separated by commas, each get an equal part of the
+ * measurement iterations.
  */
 public final class LatencyProfiler implements InternalProfiler {
     private static final String HLOG_OPTION = "hlog=";
     private static final String PREFIX_OPTION = "prefix=";
 
     private final @Nullable Path directory;
-    private final String prefix;
-    private @Nullable HistogramLogs logs; // this and the following fields are confined to JMH's thread
+    private final List<String> prefixes;
+    // The following fields are confined to JMH's thread.
+    private final Map<String, HistogramLogs> logsByPrefix = new HashMap<>();
     private final List<Result<?>> primaryResults = new ArrayList<>(); // the primary results of the current interval
     private int iteration;
+    private int loggedCount;
     private long startCompilationTimeMs;
     private long startEpochMs;
 
@@ -69,7 +74,7 @@ public final class LatencyProfiler implements InternalProfiler {
             }
         }
         this.directory = hlogDirectory;
-        this.prefix = prefixOption;
+        this.prefixes = List.of(prefixOption.split(",", -1));
     }
 
     @Override
@@ -110,7 +115,7 @@ public final class LatencyProfiler implements InternalProfiler {
         final double jitFraction = (double) (compilationTimeMs() - startCompilationTimeMs)
                 / Math.max(1, System.currentTimeMillis() - startEpochMs);
         if (directory != null) {
-            getOrCreateLogs(benchmarkParams, directory)
+            nextLogs(benchmarkParams, directory)
                     .add(metrics, Disturbances.drain(), startEpochMs, System.currentTimeMillis());
         }
         final List<Result<?>> results = new ArrayList<>();
@@ -161,16 +166,15 @@ public final class LatencyProfiler implements InternalProfiler {
         results.add(new IntervalResult("messages:" + name, count, "#", AggregationPolicy.SUM));
     }
 
-    private HistogramLogs getOrCreateLogs(final BenchmarkParams params, final Path logDirectory) {
-        HistogramLogs current = logs;
-        if (current == null) {
-            current = new HistogramLogs(logDirectory, filePrefix(params), describe(params));
-            logs = current;
-        }
-        return current;
+    private HistogramLogs nextLogs(final BenchmarkParams params, final Path logDirectory) {
+        final int part =
+                loggedCount++ * prefixes.size() / params.getMeasurement().getCount();
+        return logsByPrefix.computeIfAbsent(
+                prefixes.get(part),
+                prefix -> new HistogramLogs(logDirectory, filePrefix(prefix, params), describe(params)));
     }
 
-    private String filePrefix(final BenchmarkParams params) {
+    private static String filePrefix(final String prefix, final BenchmarkParams params) {
         if (!prefix.isEmpty()) {
             return prefix;
         }

@@ -23,6 +23,11 @@ public final class ForkFiles {
         return notesFile.resolveSibling("server.json");
     }
 
+    /** Returns the sibling file with the report of one zero-based part of a shared fork. */
+    public static Path partFile(final Path notesFile, final int part) {
+        return notesFile.resolveSibling("part-" + part + ".json");
+    }
+
     /** Writes an object as JSON. A failure is only printed to JMH's log, because it must not fail a measured fork. */
     public static void write(final Path path, final Object content) {
         try {

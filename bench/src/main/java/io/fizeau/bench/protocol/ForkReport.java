@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -24,21 +25,29 @@ public final class ForkReport {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FINDINGS = "findings";
 
+    private final Optional<Path> destination;
     private final Map<String, String> notes;
     private final List<ForkFinding> findings = new ArrayList<>();
 
     /** Creates the report of this fork, with the notes that describe its JVM. */
     public ForkReport() {
-        this(JvmNotes.of("client"));
+        this(BenchProperties.read().notesFile(), JvmNotes.of("client"));
     }
 
-    private ForkReport(final Map<String, String> notes) {
+    private ForkReport(final Optional<Path> destination, final Map<String, String> notes) {
+        this.destination = destination;
         this.notes = notes;
+    }
+
+    /** Creates the report for the findings that concern only one zero-based part of a fork that several rows share. */
+    public static ForkReport ofPart(final int part) {
+        return new ForkReport(
+                BenchProperties.read().notesFile().map(file -> ForkFiles.partFile(file, part)), new TreeMap<>());
     }
 
     /** Reads and deletes the report of a fork that has ended. The report of a plain JMH benchmark is empty. */
     public static ForkReport take(final Path file) {
-        final ForkReport report = new ForkReport(new TreeMap<>());
+        final ForkReport report = new ForkReport(Optional.empty(), new TreeMap<>());
         try {
             if (Files.exists(file)) {
                 final ObjectNode content = JSON.readValue(file.toFile(), ObjectNode.class);
@@ -79,7 +88,7 @@ public final class ForkReport {
     public synchronized void write() {
         final Map<String, Object> content = new LinkedHashMap<>(notes);
         content.put(FINDINGS, findings);
-        BenchProperties.read().notesFile().ifPresent(file -> ForkFiles.write(file, content));
+        destination.ifPresent(file -> ForkFiles.write(file, content));
     }
 
     /** Returns a copy of the notes, sorted by name. */

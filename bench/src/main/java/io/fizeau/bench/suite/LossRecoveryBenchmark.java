@@ -9,6 +9,7 @@ import io.fizeau.bench.fork.recovery.LossPlanter;
 import io.fizeau.bench.fork.recovery.Recovery;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.SharedMemoryFallback;
 import io.fizeau.core.settings.SendMode;
@@ -21,7 +22,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
@@ -32,6 +35,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
@@ -71,7 +75,7 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
     @Param({"tcp-nio", "aeron-udp"})
     public String transport;
 
-    /** The planted loss; see {@link LossPattern}. */
+    /** The planted loss; see {@link LossPattern}. Fizeau passes several, as {@link Suite#sharedForkParameter} describes. */
     @Param({"gap", "burst", "tail", "reorder"})
     public String pattern;
 
@@ -95,12 +99,16 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
     private BenchmarkFixture fixture;
     private OpenLoop loop;
     private LossPlanter planter;
+    private List<LossPattern> patterns;
+    private int part; // the index of the current pattern
+    private ForkReport partReport;
+    private int measuredIterations;
 
     /** Opens client and server, and learns which packets carry a message. */
     @Setup(Level.Trial)
     public void open() {
         final OpenLoopParams params = OpenLoopParams.parse(rate, "constant", 1, "auto", deadline, 0);
-        final LossPattern lossPattern = LossPattern.parse(pattern);
+        patterns = Stream.of(pattern.split(",", -1)).map(LossPattern::parse).toList();
         fixture = new BenchmarkFixture(settings(params.specFor(transport), SendMode.EACH, messageBytes));
         try {
             fixture.requireReliable("it would never repair a loss");
@@ -109,15 +117,10 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
                             "a planted loss requires an emulated link: use ./fizeau run --suites recovery"));
             loop = fixture.connectOpenLoop(params);
             planter = new LossPlanter(
-                    loop,
-                    link,
-                    lossPattern,
-                    lossPattern.parsePackets(packets),
-                    messageBytes,
-                    fixture.impairment().jitterNs(),
-                    params.deadlineNs());
+                    loop, link, messageBytes, fixture.impairment().jitterNs(), params.deadlineNs());
             loop.verify(VERIFIED_MESSAGES);
             fixture.recordConnectionNotes();
+            beginPart(0);
         } catch (final RuntimeException | Error e) {
             fixture.close();
             throw e;
@@ -134,16 +137,32 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
         }
     }
 
-    /** Forgets the earlier losses. */
+    /** Forgets the earlier losses. A further pattern first gets the warm-up that JMH gave the first. */
     @Setup(Level.Iteration)
-    public void beginIteration() {
+    public void beginIteration(final BenchmarkParams benchmark) {
+        if (measuredIterations * patterns.size() / benchmark.getMeasurement().getCount() > part) {
+            beginPart(part + 1);
+            final IterationParams warmUp = benchmark.getWarmup();
+            final long endNs =
+                    System.nanoTime() + warmUp.getCount() * warmUp.getTime().convertTo(TimeUnit.NANOSECONDS);
+            while (System.nanoTime() - endNs < 0) {
+                recover();
+            }
+        }
         recoveries.clear();
+    }
+
+    private void beginPart(final int index) {
+        part = index;
+        partReport = ForkReport.ofPart(index);
+        partReport.write();
     }
 
     /** Plants one loss, and returns the recovery from it. */
     @Benchmark
     public Recovery recover() {
-        final Recovery recovery = planter.measure();
+        final LossPattern current = patterns.get(part);
+        final Recovery recovery = planter.measure(current, current.parsePackets(packets));
         recoveries.add(recovery);
         return recovery;
     }
@@ -155,7 +174,8 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
             while (recoveries.size() < MIN_LOSSES) {
                 recover();
             }
-            drift(recoveries).ifPresent(fixture.report()::add);
+            drift(recoveries).ifPresent(partReport::add);
+            measuredIterations++;
         }
         fixture.recordThreadNotes();
         final Recovery typical = median(Recovery::timeNs);

@@ -49,6 +49,12 @@ final class RecoverySuite extends Suite {
                 .build());
     }
 
+    /** Timers and round trips determine a recovery, so one pattern's compiled code cannot bias the next. */
+    @Override
+    public Optional<String> sharedForkParameter() {
+        return Optional.of("pattern");
+    }
+
     /** An iteration ends after a number of losses, whatever its time is. */
     @Override
     public IterationTimes linkTimes(final Map<String, String> params) {

@@ -46,6 +46,16 @@ public class Suite {
         return false;
     }
 
+    /**
+     * Returns the parameter whose values can share a fork, in a suite that is not sliceable. Each value remains a row.
+     *
+     * @implSpec the benchmark gets the values separated by commas, and gives each in turn an equal part of the measurement
+     *     iterations. It writes {@link io.fizeau.bench.protocol.ForkReport#ofPart} when a part begins.
+     */
+    public Optional<String> sharedForkParameter() {
+        return Optional.empty();
+    }
+
     /** Returns whether the server only has to echo, so that the suite can measure a client-only transport. */
     public boolean needsOnlyEcho() {
         return false;

@@ -67,6 +67,41 @@ class EngineTest {
     }
 
     @Test
+    void shouldStartOneSharedForkPerVariantAndRound() {
+        benchmarks = List.of("x.Bench.one", "x.Bench.two");
+        forks.sharesForks = true;
+
+        assertThat(run(3).rows()).hasSize(4).allMatch(row -> row.successfulForks().size() == 3);
+        assertThat(forks.sharedRowCounts).hasSize(2 * 3).containsOnly(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"x.Bench.one", "x.Bench.two"})
+    void shouldFailOnlyOneRowOfASharedForkAndOmitItOnceAbandoned(String failingBenchmark) {
+        benchmarks = List.of("x.Bench.one", "x.Bench.two");
+        variants = List.of("a");
+        forks.sharesForks = true;
+        forks.failingBenchmark = failingBenchmark;
+
+        assertThat(run(3).rows()).hasSize(2).allSatisfy(row -> assertThat(row.successfulForks())
+                .hasSize(row.key().benchmark().equals(failingBenchmark) ? 0 : 3));
+        assertThat(forks.sharedRowCounts).containsExactly(2, 1, 2, 1, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"x.Bench.one", "x.Bench.two"})
+    void shouldNotRepeatAnInterruptedSharedFork(String failingBenchmark) {
+        benchmarks = List.of("x.Bench.one", "x.Bench.two");
+        forks.sharesForks = true;
+        forks.failingBenchmark = failingBenchmark;
+        isInterrupted = () -> !forks.sharedRowCounts.isEmpty();
+
+        run(1);
+
+        assertThat(forks.sharedRowCounts).containsExactly(2);
+    }
+
+    @Test
     void shouldGiveEachForkOneSliceInEachCycle() {
         Run run = run(2);
 
@@ -320,7 +355,9 @@ class EngineTest {
                             new PlannedRow(benchmark, Map.of("variant", name, "mode", "avgt"), name, benchmark, rounds))
                     .toList());
         }
-        Set<PlannedRow> rows = scenarios.stream().flatMap(List::stream).collect(Collectors.toSet());
+        Set<PlannedRow> rows = forks.sharesForks
+                ? Set.of()
+                : scenarios.stream().flatMap(List::stream).collect(Collectors.toSet());
         return new Schedule(scenarios, rounds, 1, Duration.ZERO, rows, isControlled ? rows : Set.of(), Map.of());
     }
 

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Mode;
@@ -71,6 +72,15 @@ public final class FakeForks implements ForkLauncher {
     /** The names of the rows whose lone forks crash. */
     final Set<String> crashingAlone = new HashSet<>();
 
+    /** Whether the rows of a variant share a lone fork. */
+    boolean sharesForks;
+
+    /** The benchmark during which a shared fork fails. */
+    String failingBenchmark = "";
+
+    /** The number of rows of each shared fork. */
+    final List<Integer> sharedRowCounts = new ArrayList<>();
+
     Duration warmUp = Duration.ofMillis(100);
     long nowNs;
     int liveCount;
@@ -87,6 +97,25 @@ public final class FakeForks implements ForkLauncher {
         return crashingAlone.contains(row.name())
                 ? outcome(null, "crashed alone", Map.of(), List.of(), startNs)
                 : outcome(result(row, 1), "", Map.of(), List.of(), startNs);
+    }
+
+    @Override
+    public Map<PlannedRow, ForkOutcome> runShared(List<PlannedRow> rows, ToIntFunction<PlannedRow> indexes, int round) {
+        if (!sharesForks) {
+            return ForkLauncher.super.runShared(rows, indexes, round);
+        }
+        List<PlannedRow> shared = rows.stream()
+                .filter(row -> row.variant().equals(rows.get(0).variant()))
+                .toList();
+        sharedRowCounts.add(shared.size());
+        Map<PlannedRow, ForkOutcome> outcomes = new HashMap<>();
+        for (PlannedRow row : shared) {
+            if (row.benchmark().equals(failingBenchmark)) {
+                return Map.of(row, outcome(null, "crashed", Map.of(), List.of(), nowNs));
+            }
+            outcomes.put(row, run(row, indexes.applyAsInt(row), round));
+        }
+        return outcomes;
     }
 
     @Override

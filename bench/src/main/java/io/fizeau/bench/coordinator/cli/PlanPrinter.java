@@ -132,7 +132,7 @@ record PlanPrinter(RunContext context) implements RunListener {
                 : "Preset " + experiment.preset().name() + ": "
                         + NumberFormats.pluralize(schedule.rows().size(), "row");
         println(size + ", " + NumberFormats.pluralize(schedule.rounds(), "round") + fewerRounds(schedule)
-                + ", " + NumberFormats.pluralize(schedule.forkCount(), "fork")
+                + ", " + NumberFormats.pluralize(plan.rows().forkCount(), "fork")
                 + ", about " + NumberFormats.estimate(schedule.estimatedDuration()) + "; seed " + schedule.seed());
         if (!plan.policy().isSliced()) {
             println("Method: " + SlicePlan.NONE.description()

@@ -13,6 +13,11 @@ public interface RowPlan {
     /** Returns the rows and their order. */
     Schedule schedule();
 
+    /** Returns the number of forks in all rounds. Unlike the schedule, it counts a fork that rows share only once. */
+    default int forkCount() {
+        return schedule().forkCount();
+    }
+
     /** Returns the selected baseline, as the rows spell it; empty for the first variant or value. */
     String baseline();
 

@@ -57,6 +57,13 @@ public record SuitePlan(
         return Objects.requireNonNull(jmhByRow.get(row), row.benchmark());
     }
 
+    @Override
+    public int forkCount() {
+        return ForkSharing.forks(rows, this::jmh).stream()
+                .mapToInt(fork -> fork.get(0).rounds())
+                .sum();
+    }
+
     /** Returns the transport of a row. */
     public ConfiguredTransport transport(final PlannedRow row) {
         return transports.stream()

@@ -371,6 +371,10 @@ public final class SuitePlanner implements RowCatalog {
                     .plus(warmsUpHttpClient ? HTTP_CLIENT_WARM_UP_ESTIMATE : Duration.ZERO)
                     .multipliedBy(row.rounds()));
         }
+        for (final PlannedRow row : ForkSharing.rowsWithoutFork(rows, jmh)) {
+            duration = duration.minus(
+                    FORK_OVERHEAD.plus(unslicedOverhead(row, jmh.apply(row))).multipliedBy(row.rounds()));
+        }
         return duration.dividedBy(rows.stream().mapToLong(PlannedRow::rounds).sum());
     }
 

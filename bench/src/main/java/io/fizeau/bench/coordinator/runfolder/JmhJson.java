@@ -94,6 +94,22 @@ public final class JmhJson {
         return new BenchmarkResult(params, List.of(MemoizedResults.memoize(iteration)), fork.getMetadata());
     }
 
+    /** Returns one of the equal parts of a fork's iterations, as the result of a fork with the given parameters. */
+    public static RunResult part(
+            final RunResult result, final int part, final int partCount, final Map<String, String> changedParams) {
+        final BenchmarkResult fork = result.getBenchmarkResults().iterator().next();
+        final IterationParams all = fork.getParams().getMeasurement();
+        final int count = all.getCount() / partCount;
+        final BenchmarkParams params = copyWith(
+                fork.getParams(),
+                1,
+                new IterationParams(all.getType(), count, all.getTime(), all.getBatchSize()),
+                changedParams);
+        final List<IterationResult> iterations =
+                List.copyOf(fork.getIterationResults()).subList(part * count, (part + 1) * count);
+        return new RunResult(params, List.of(new BenchmarkResult(params, iterations, fork.getMetadata())));
+    }
+
     /**
      * Returns a fork's parameters without the JVM options that vary between runs, such as the paths of its notes,
      * plug-ins and CDS archive.
@@ -151,10 +167,10 @@ public final class JmhJson {
             final IterationParams measurement,
             final Map<String, String> extraParams) {
         final WorkloadParams workload = new WorkloadParams();
-        extraParams.forEach((name, value) -> workload.put(name, value, 0));
         for (final String key : params.getParamsKeys()) {
             workload.put(key, params.getParam(key), 0);
         }
+        extraParams.forEach((name, value) -> workload.put(name, value, 0));
         return new BenchmarkParams(
                 params.getBenchmark(),
                 params.generatedBenchmark(),

@@ -4,13 +4,17 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.protocol.ForkFiles;
+import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.file.ScratchDirectory;
+import io.fizeau.results.run.ForkFinding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -69,6 +73,15 @@ final class ForkNotes implements AutoCloseable {
         } catch (final IOException e) {
             return Map.of("server", "unavailable: " + e.getMessage());
         }
+    }
+
+    /** Reads and deletes the findings of each part that a shared fork has begun. */
+    List<List<ForkFinding>> takePartFindings() {
+        final List<List<ForkFinding>> parts = new ArrayList<>();
+        while (Files.exists(ForkFiles.partFile(file(), parts.size()))) {
+            parts.add(ForkReport.take(ForkFiles.partFile(file(), parts.size())).findings());
+        }
+        return parts;
     }
 
     /** Reads and deletes the profiles of a fork that ran alone; empty if it wrote none. */

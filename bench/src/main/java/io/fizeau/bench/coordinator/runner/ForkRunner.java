@@ -8,6 +8,7 @@ import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.link.RunLink;
+import io.fizeau.bench.coordinator.plan.ForkSharing;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
@@ -47,10 +48,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.RunResult;
@@ -138,7 +142,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         run(
                 row,
                 0,
-                options(row, 0, notes.directory(), Optional.empty())
+                options(row, List.of(0), notes.directory(), Optional.empty())
                         .warmupIterations(0)
                         .measurementIterations(1)
                         .measurementTime(TimeValue.milliseconds(CDS_TRAINING_MS))
@@ -149,17 +153,36 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         }
     }
 
-    /** Repeats the fork if the run was suspended meanwhile. The round determines the seed of an impaired link. */
     @Override
     public ForkOutcome run(final PlannedRow row, final int index, final int round) {
-        final Options options = options(row, index, folder.histogramDirectory(), Optional.empty())
-                .build();
-        final ForkOutcome outcome =
-                JobControl.repeatIfSuspended(() -> run(row, round, options), () -> folder.discardFork(index));
+        return Objects.requireNonNull(
+                runShared(List.of(row), any -> index, round).get(row));
+    }
+
+    /** Repeats the fork if the run was suspended meanwhile. The round determines the seed of an impaired link. */
+    @Override
+    public Map<PlannedRow, ForkOutcome> runShared(
+            final List<PlannedRow> rows, final ToIntFunction<PlannedRow> indexOf, final int round) {
+        final PlannedRow row = rows.get(0);
+        final SharedFork fork = new SharedFork(ForkSharing.forks(rows, jmhByRow).get(0));
+        final List<Integer> indexes =
+                fork.rows().stream().map(indexOf::applyAsInt).toList();
+        final Options options = fork.options(options(row, indexes, folder.histogramDirectory(), Optional.empty())
+                .build());
+        final ForkOutcome outcome = JobControl.repeatIfSuspended(
+                () -> run(row, round, options, forkTimeout(row).multipliedBy(indexes.size())),
+                () -> indexes.forEach(folder::discardFork));
         final Optional<byte[]> capture = round == 0 ? link.capture(row) : Optional.empty();
-        return capture.map(
-                        bytes -> outcome.withNotes(Map.of("pcap", folder.writeCapture(index, row.toString(), bytes))))
-                .orElse(outcome);
+        final Map<String, String> captureNote = capture.map(
+                        bytes -> Map.of("pcap", folder.writeCapture(indexes.get(0), fork.name(), bytes)))
+                .orElse(Map.of());
+        final Map<PlannedRow, ForkOutcome> outcomes =
+                fork.split(outcome.withNotes(captureNote), notes.takePartFindings());
+        fork.rows().stream()
+                .filter(each -> !outcomes.containsKey(each))
+                .mapToInt(indexOf)
+                .forEach(folder::discardFork);
+        return outcomes;
     }
 
     /**
@@ -185,6 +208,11 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     private ForkOutcome run(final PlannedRow row, final int round, final Options options) {
+        return run(row, round, options, forkTimeout(row));
+    }
+
+    private ForkOutcome run(final PlannedRow row, final int round, final Options options, final Duration timeout) {
+        notes.takePartFindings(); // those of a discarded fork
         final Instant startedAt = Instant.now();
         try {
             link.beforeFork(row, round);
@@ -193,7 +221,6 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                     .create(null, RunningFork.reason(e), startedAt)
                     .withNotes(link.afterFork());
         }
-        final Duration timeout = forkTimeout(row);
         final RunningFork fork = new RunningFork(
                 options, launch, JmhLog.open(folder, true), true, timeout, () -> {}, outcomeFactory(row, notes.file()));
         final boolean hasExitedInTime;
@@ -220,7 +247,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 slicing.warmUpSlices(),
                 slicing.slicesPerInterval(),
                 notes.directory().resolve(index + ".sock"));
-        final Options options = options(row, index, folder.histogramDirectory(), Optional.of(settings))
+        final Options options = options(row, List.of(index), folder.histogramDirectory(), Optional.of(settings))
                 .warmupIterations(slicing.warmUpSlices())
                 .warmupTime(timeValue(slicing.warmUpTime()))
                 .measurementIterations(slicing.slices())
@@ -316,11 +343,11 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
 
     private ChainedOptionsBuilder options(
             final PlannedRow row,
-            final int index,
+            final List<Integer> indexes,
             final Path histogramDirectory,
             final Optional<SliceSettings> sliceSettings) {
         final ChainedOptionsBuilder options =
-                baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, index, sliceSettings));
+                baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, indexes.get(0), sliceSettings));
         // This profiler is added first, so that its allocations at iteration boundaries are not attributed to the
         // benchmark.
         options.addProfiler(PauseProfiler.class);
@@ -333,8 +360,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
             options.addProfiler(GCProfiler.class);
         }
         options.addProfiler(ServerProfiler.class);
-        options.addProfiler(
-                LatencyProfiler.class, "hlog=" + histogramDirectory + ";prefix=" + RunFolder.forkPrefix(index));
+        final String prefixes = indexes.stream().map(RunFolder::forkPrefix).collect(Collectors.joining(","));
+        options.addProfiler(LatencyProfiler.class, "hlog=" + histogramDirectory + ";prefix=" + prefixes);
         return options;
     }
 

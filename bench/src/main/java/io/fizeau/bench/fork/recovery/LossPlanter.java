@@ -46,20 +46,19 @@ public final class LossPlanter {
 
     private final ScheduledLoad loop;
     private final LinkClient link;
-    private final LossPattern pattern;
-    private final int packets;
     private final long deadlineNs;
     private final long intervalNs;
     private final DeliveryLog deliveries = new DeliveryLog(LOG_CAPACITY);
     private final MessageFootprint footprint;
     private final long maxSteadyLatencyNs;
-    private final int windowMessages;
+    private final int streamWindowMessages;
+    private final int warmUpWindowMessages;
+    private boolean isConnectionWarm; // written by warmUp and reconnect
 
     /**
      * Warms up, and sends a few single messages to learn their packets and their latency.
      *
      * @param loop a loop with one connection and constant intervals.
-     * @param packets the result of {@link LossPattern#parsePackets}.
      * @param jitterNs the link's maximum deviation from its round-trip time.
      * @param deadlineNs the longest wait for a steady state, and for a recovery.
      * @throws TransportException if a message has no response, or bypasses the link.
@@ -67,21 +66,18 @@ public final class LossPlanter {
     public LossPlanter(
             final ScheduledLoad loop,
             final LinkClient link,
-            final LossPattern pattern,
-            final int packets,
             final int messageBytes,
             final long jitterNs,
             final long deadlineNs) {
         this.loop = loop;
         this.link = link;
-        this.pattern = pattern;
-        this.packets = packets;
         this.deadlineNs = deadlineNs;
         this.intervalNs = (long) Math.ceil(TimeUnit.SECONDS.toNanos(1) / loop.ratePerSecond());
+        this.warmUpWindowMessages =
+                Math.max(1, WARM_UP_WINDOW_BYTES / (messageBytes + MessageFootprint.MAX_HEADER_BYTES));
         loop.logDeliveriesInto(deliveries);
         loop.begin(MessageCheck.SEQUENCE);
-        warmUp(Math.max(1, WARM_UP_WINDOW_BYTES / (messageBytes + MessageFootprint.MAX_HEADER_BYTES)));
-        deliveries.clear();
+        warmUp();
         for (int i = 0; i < CALIBRATION_MESSAGES; i++) {
             loop.sendWindowed(1);
             drain("a message without loss");
@@ -99,29 +95,34 @@ public final class LossPlanter {
                 singles.stream().mapToLong(MessageTimes::latencyNs).min().orElseThrow();
         this.maxSteadyLatencyNs =
                 roundTripNs + Math.max(MIN_TOLERANCE_NS, (long) (STEADY_TOLERANCE * roundTripNs)) + 2 * jitterNs;
-        this.windowMessages = pattern == LossPattern.TAIL
-                ? REQUEST_WINDOW
-                : (int) Math.max(MIN_STREAM_WINDOW, 2 * roundTripNs / intervalNs);
+        this.streamWindowMessages = (int) Math.max(MIN_STREAM_WINDOW, 2 * roundTripNs / intervalNs);
     }
 
     /**
      * Plants a loss in a phase of its own, and blocks until no message is in flight.
      *
+     * @param packets the result of {@link LossPattern#parsePackets}.
      * @throws TransportException if the transport reaches no steady state or does not recover within the deadline, or the
      *     link does not apply the pattern.
      */
-    public Recovery measure() {
+    public Recovery measure(final LossPattern pattern, final int packets) {
+        if (pattern == LossPattern.TAIL && !isConnectionWarm) {
+            // The timers must depend neither on another pattern's loss, nor on the initial estimate of the RTT.
+            reconnect();
+            loop.begin(MessageCheck.SEQUENCE);
+            warmUp();
+            loop.finish();
+        }
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             if (pattern != LossPattern.TAIL) {
-                loop.reconnect();
-                loop.logDeliveriesInto(deliveries);
+                reconnect();
             }
             deliveries.clear();
             loop.begin(MessageCheck.SEQUENCE);
-            final long firstNs = awaitSteadyState();
+            final long firstNs = awaitSteadyState(pattern);
             final PlantedLoss loss;
             try {
-                loss = pattern == LossPattern.TAIL ? loseTail() : loseInStream();
+                loss = pattern == LossPattern.TAIL ? loseTail(packets) : loseInStream(pattern, packets);
             } catch (final TransportException e) {
                 // The run reports only the root cause, so this exception has none.
                 final TransportException failure = failure("no recovery from a planted loss: " + e.getMessage());
@@ -146,19 +147,28 @@ public final class LossPlanter {
                 + " losses in a row delayed no message of a steady stream");
     }
 
-    private void warmUp(final int window) {
+    private void reconnect() {
+        loop.reconnect();
+        loop.logDeliveriesInto(deliveries);
+        isConnectionWarm = false;
+    }
+
+    private void warmUp() {
         final long startNs = System.nanoTime();
         for (int i = 0; i < WARM_UP_MESSAGES && System.nanoTime() - startNs < MAX_WARM_UP_NS; i++) {
-            loop.sendWindowed(window);
+            loop.sendWindowed(warmUpWindowMessages);
         }
         drain("a message without loss");
+        deliveries.clear();
+        isConnectionWarm = true;
     }
 
     /**
      * Sends until a window of messages is as fast as a single one, which slow start prevents. Returns the
      * intended send time of the window's middle, because its first messages may still have been late.
      */
-    private long awaitSteadyState() {
+    private long awaitSteadyState(final LossPattern pattern) {
+        final int windowMessages = pattern == LossPattern.TAIL ? REQUEST_WINDOW : streamWindowMessages;
         final long startNs = System.nanoTime();
         final long limitNs = deadlineNs
                 + 2L * windowMessages * Math.max(intervalNs, pattern == LossPattern.TAIL ? maxSteadyLatencyNs : 0);
@@ -183,8 +193,8 @@ public final class LossPlanter {
                 loop.ratePerSecond()));
     }
 
-    private PlantedLoss loseTail() {
-        final PlantedLoss loss = footprint.loss(pattern, packets, System.nanoTime());
+    private PlantedLoss loseTail(final int packets) {
+        final PlantedLoss loss = footprint.loss(LossPattern.TAIL, packets, System.nanoTime());
         link.plant(loss);
         for (int i = 0; i < footprint.messagesFor(packets); i++) {
             loop.sendNext();
@@ -193,7 +203,7 @@ public final class LossPlanter {
         return loss;
     }
 
-    private PlantedLoss loseInStream() {
+    private PlantedLoss loseInStream(final LossPattern pattern, final int packets) {
         final long startNs = loop.nextIntendedNs() + (NOTICE_NS / intervalNs + 1) * intervalNs;
         // A schedule rounds its times, so the loss starts just before the message.
         final PlantedLoss loss = footprint.loss(pattern, packets, startNs - 1);

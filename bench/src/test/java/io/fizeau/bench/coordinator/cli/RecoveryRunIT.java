@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the suite {@code recovery} from the command line. */
 @Tag("release")
@@ -47,6 +49,21 @@ class RecoveryRunIT {
         assertThat(value("quic", "gap", "recovery:time")).isCloseTo(22.5e6, withinPercentage(10));
         assertThat(value("quic", "tail", "recovery:time")).isCloseTo(46e6, withinPercentage(10));
         assertThat(folder().resolve("report.html")).content().contains("Recovery from one loss", "response delivered");
+        assertThat(fork("quic", "gap").note("sharedFork")).isIn("gap,tail", "tail,gap");
+        assertThat(fork("quic", "gap").latencies().sequence()).hasSizeGreaterThan(30);
+        assertThat(fork("quic", "tail").latencies().sequence()).hasSizeBetween(3, 10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gap,tail", "tail,gap"})
+    void shouldFailOnlyThePatternWhoseRateATransportCannotSustain(String patterns) throws Exception {
+        assertThat(run("--link udp-proxy --seed 1 --transports arq-stop-and-wait -- -p deadline=4s -p pattern="
+                        + patterns))
+                .as(output)
+                .isOne();
+
+        assertThat(fork("arq-stop-and-wait", "gap").entry().reason()).contains("even without loss");
+        assertThat(value("arq-stop-and-wait", "tail", "recovery:time")).isPositive();
     }
 
     @Test

@@ -28,6 +28,8 @@ class SlicePlanIT {
                 "--baseline aeron-udp                         | Preset overview",
                 "--transports tcp-nio,aeron-udp?liveness=1s --suites roundtrip | not sliced (a transport cannot be suspended)",
                 "--seed 1                                     | time-sliced: roundtrip, throughput; not sliced (emulated link): recovery",
+                "--preset overview --suites recovery          | 4 rows, 4 rounds, 8 forks",
+                "--preset overview --suites recovery -- -prof gc | 4 rows, 4 rounds, 16 forks",
                 "--link udp-proxy                             | arq-selective recover"
             })
     void shouldStateTheMethod(String options, String expected) {

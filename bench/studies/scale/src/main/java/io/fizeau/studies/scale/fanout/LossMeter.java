@@ -60,17 +60,11 @@ final class LossMeter {
     /** Plants losses in phases of their own, and returns their metrics. */
     List<SecondaryMetric> plant(
             final LossPattern pattern, final int packets, final int messageBytes, final long deadlineNs) {
-        final LossPlanter planter = new LossPlanter(
-                stream,
-                link,
-                pattern,
-                packets,
-                messageBytes,
-                fixture.impairment().jitterNs(),
-                deadlineNs);
+        final LossPlanter planter =
+                new LossPlanter(stream, link, messageBytes, fixture.impairment().jitterNs(), deadlineNs);
         final long[] timesNs = new long[PLANTED_LOSSES];
         final ProtocolCounts counts = fixture.count(
-                () -> Arrays.setAll(timesNs, index -> planter.measure().timeNs()));
+                () -> Arrays.setAll(timesNs, index -> planter.measure(pattern, packets).timeNs()));
         return metrics(
                 median(LongStream.of(timesNs)),
                 pattern == LossPattern.REORDER ? PLANTED_LOSSES : lostPackets(),
