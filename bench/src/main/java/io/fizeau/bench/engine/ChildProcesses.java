@@ -1,16 +1,18 @@
 package io.fizeau.bench.engine;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** The descendants of this process: JMH forks, their servers, and other builds. Stateless. */
 public final class ChildProcesses {
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(2);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private ChildProcesses() {}
 
@@ -44,15 +46,24 @@ public final class ChildProcesses {
     }
 
     private static boolean awaitExit(final List<ProcessHandle> processes) {
-        final CompletableFuture<?>[] exits =
-                processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
+        final long startNs = System.nanoTime();
+        while (!processes.stream().allMatch(ChildProcesses::hasExited)) {
+            if (System.nanoTime() - startNs > GRACE_PERIOD.toNanos()
+                    || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        return true;
+    }
+
+    /** A zombie is alive for the JDK. An orphan remains one if this JVM is the first process of a PID namespace. */
+    static boolean hasExited(final ProcessHandle process) {
         try {
-            CompletableFuture.allOf(exits).get(GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
-            return true;
-        } catch (final TimeoutException | ExecutionException e) {
-            return false;
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
+            return !process.isAlive()
+                    || Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"))
+                            .containsAll(List.of("State:\tZ (zombie)", "Threads:\t1"));
+        } catch (final IOException noProcFile) {
             return false;
         }
     }
