@@ -54,7 +54,7 @@ final class LinkRules {
                     FindingKind.LINK_EMULATOR_LIMITED,
                     relayLimitedCount > Finding.MAX_AFFECTED_FRACTION * emulatedForks.size(),
                     "emulator too slow",
-                    "the link emulator was the bottleneck in {affected} of {forks:fork}: give --impair a"
+                    "the link emulator was the bottleneck in {affected} of {forks:fork}: give the impairment a"
                             + " rate that this host can forward, such as rate=100mbit",
                     relayLimitedCount,
                     emulatedForks.size()));

@@ -24,7 +24,7 @@ final class OpenLoopRules {
                 ? Stream.of(
                                 saturation(row),
                                 scheduleLag(row),
-                                replayCoverage(row),
+                                replayCoverage(run, row),
                                 traceResolution(row),
                                 counters(run, row))
                         .flatMap(findings -> findings)
@@ -110,13 +110,13 @@ final class OpenLoopRules {
                 : Stream.of(Finding.of(FindingKind.DELIVERY_FAULT, violatesGuarantee, label, template, count));
     }
 
-    private static Stream<Finding> replayCoverage(final Row row) {
+    private static Stream<Finding> replayCoverage(final Run run, final Row row) {
         final double fraction = RowMetrics.value(row, Metrics.REPLAY_FRACTION).value();
         return fraction < MIN_REPLAY_FRACTION
                 ? Stream.of(Finding.warning(
                         FindingKind.TRACE_PARTLY_REPLAYED,
-                        "only the first {fraction:%} of the trace's rows were replayed: use a longer fork ('--"
-                                + " -r TIME'), a higher speed or a shorter trace",
+                        "only the first {fraction:%} of the trace's rows were replayed: "
+                                + Advice.WHOLE_TRACE.text(run),
                         fraction))
                 : Stream.empty();
     }

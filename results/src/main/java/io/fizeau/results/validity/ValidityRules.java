@@ -55,8 +55,7 @@ final class ValidityRules {
             ValidityRules::checkWarmUp,
             ValidityRules::checkFallbacks);
 
-    private static final String NO_STEADY_STATE =
-            "no steady state, because {reason}: warm up longer with '-- -wi N -w TIME'";
+    private static final String NO_STEADY_STATE = "no steady state, because {reason}: ";
 
     private ValidityRules() {}
 
@@ -323,9 +322,10 @@ final class ValidityRules {
     }
 
     private static Stream<Finding> checkWarmUp(final Run run, final Row row) {
+        final String advice = Advice.LONGER_WARM_UP.text(run);
         if (WarmUpMetrics.isDrifting(row.successfulForks())) {
-            return Stream.of(
-                    Finding.warning(FindingKind.WARM_UP_UNSETTLED, NO_STEADY_STATE, "the score was still drifting"));
+            return Stream.of(Finding.warning(
+                    FindingKind.WARM_UP_UNSETTLED, NO_STEADY_STATE + advice, "the score was still drifting"));
         }
         if (!WarmUpMetrics.isUnsettled(row.successfulForks())) {
             return Stream.empty();
@@ -334,10 +334,8 @@ final class ValidityRules {
                 run.manifest().isJarRun()
                         ? Finding.warning(
                                 FindingKind.WARM_UP_UNSETTLED,
-                                NO_STEADY_STATE,
+                                NO_STEADY_STATE + advice,
                                 "the JVM was still compiling or growing its heap")
-                        : Finding.warning(
-                                FindingKind.WARM_UP_UNSETTLED,
-                                "warm-up had not settled; 'fizeau run' warms up longer with '-- -wi 10 -w 3s'"));
+                        : Finding.warning(FindingKind.WARM_UP_UNSETTLED, "warm-up had not settled; " + advice));
     }
 }

@@ -56,7 +56,7 @@ class ValidityRulesTest {
         assertOnlyFinding(
                 FindingKind.WARM_UP_UNSETTLED,
                 FindingSeverity.WARNING,
-                "warm-up had not settled; 'fizeau run' warms up longer with '-- -wi 10 -w 3s'");
+                "warm-up had not settled; warm up longer with '-- -wi 10 -w 3s'");
     }
 
     private void addWarmUp(final int round, final String label, final double value) {

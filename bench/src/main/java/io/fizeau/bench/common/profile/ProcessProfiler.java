@@ -101,8 +101,7 @@ public final class ProcessProfiler {
         }
         if (!PollLog.isComplete()) {
             throw new TransportException(
-                    RecoveryAction.FAIL_BENCHMARK,
-                    "the log of empty polls is full: shorten the measurement with '-- -r 5s'");
+                    RecoveryAction.FAIL_BENCHMARK, "the log of empty polls is full: shorten the measurement to 5 s");
         }
         final Map<String, Long> stacks = CollapsedStacks.of(
                 samples,

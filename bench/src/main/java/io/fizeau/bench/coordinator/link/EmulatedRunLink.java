@@ -193,7 +193,7 @@ public final class EmulatedRunLink implements RunLink {
                 throw TransportException.badRequest(String.format(
                         Locale.ROOT,
                         "rate=%s with %s needs %,.0f packets/s, but link %s reaches %,d on this machine:"
-                                + " offer at most %d msg/s with --rates",
+                                + " offer at most %d msg/s",
                         rate,
                         WorkloadLabel.of(row.params()),
                         requiredPacketsPerSecond,

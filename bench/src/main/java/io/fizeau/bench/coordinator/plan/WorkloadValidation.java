@@ -26,11 +26,12 @@ record WorkloadValidation(SuiteRequest request) {
                                 + suite
                                 + (sizes.isTrace()
                                         ? ": use --suites openloop"
-                                        : ", which has one message size: use --suites roundtrip or openloop"));
+                                        : ", which has one message size: use --suites openloop, or 'fizeau run --suites roundtrip'"));
             }
         }
         return new ExperimentException(
-                "payload", "--payload" + suite + ": use --suites roundtrip, openloop or throughput");
+                "payload",
+                "--payload" + suite + ": use --suites openloop, or 'fizeau run --suites roundtrip,throughput'");
     }
 
     /** Checks a benchmark's workload against the other options. */

@@ -273,7 +273,8 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         } catch (final NoSuchFileException e) {
             throw new IOException(
                     "the build did not create " + String.valueOf(e.getFile()).replace(clone + File.separator, "")
-                            + ": give a --build-command that does; its log is in " + log(),
+                            + (command.equals(FIZEAU_BUILD) ? "" : ": give a --build-command that does")
+                            + "; its log is in " + log(),
                     e);
         }
     }

@@ -101,7 +101,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
         await(
                 this::isHealthy,
                 "the cluster did not sustain " + Math.round(plan.ratePerSecond())
-                        + " commands/s without a fault (lower --rates)");
+                        + " commands/s without a fault (lower the rate)");
         fixture.requireNoExits();
         final int leaderId = client.leaderId();
         staleReads.start(leaderId);
@@ -236,7 +236,7 @@ public final class FailoverLoad implements CommandListener, AutoCloseable {
     private void submit(final int key, final boolean isWrite, final long intendedNs) {
         if (history.size() == MAX_OPERATIONS) {
             throw TransportException.badRequest(
-                    "the history exceeds " + MAX_OPERATIONS + " operations: lower --rates or the measurement time");
+                    "the history exceeds " + MAX_OPERATIONS + " operations: lower the rate or the measurement time");
         }
         final long value = client.nextSequence() + 1;
         final DirectBuffer command = isWrite ? commands.put(key, value) : commands.get(key);

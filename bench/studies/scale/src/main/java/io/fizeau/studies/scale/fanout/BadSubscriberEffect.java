@@ -30,7 +30,7 @@ record BadSubscriberEffect(FanOutReport report, BadSubscriberReport bad, boolean
             "SLOW_SUBSCRIBER_HIDDEN",
             ForkImpact.WARNING,
             "slow subscriber hidden",
-            "buffers hid the lasting effect of the bad subscriber; use longer forks (-- -r 60s), larger messages or smaller buffers");
+            "buffers hid the lasting effect of the bad subscriber; use longer forks, larger messages or smaller buffers");
 
     /** Judges an iteration, whose {@code costs} have the {@link Counter}s of both threads. */
     static BadSubscriberEffect of(
