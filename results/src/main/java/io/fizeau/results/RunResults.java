@@ -5,8 +5,6 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.document.OutputFormat;
-import io.fizeau.results.metric.MetricValue;
-import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.report.HtmlReport;
 import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.ResultsException;
@@ -16,7 +14,6 @@ import io.fizeau.results.table.RunTable;
 import io.fizeau.results.table.SweepTable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The results of one run: the API through which the runner reports them. Not thread-safe. */
@@ -35,26 +32,17 @@ public final class RunResults {
      * @throws ResultsException if the folder cannot be read or contains no fork.
      */
     public static RunResults read(final Path folder) {
-        return new RunResults(RunEvaluation.of(RunReader.read(folder)));
+        return of(RunReader.read(folder));
     }
 
-    /**
-     * Evaluates a run between two of its rounds, as if it were complete.
-     *
-     * @throws ResultsException if the folder cannot be read or contains no fork.
-     */
-    public static RunEvaluation evaluateInterim(final Path folder) {
-        return RunEvaluation.of(RunReader.readInterim(folder));
+    /** Evaluates a run with the checks in its manifest. */
+    public static RunResults of(final Run run) {
+        return new RunResults(RunEvaluation.of(run));
     }
 
-    /**
-     * Returns the first primary metric of a run's latest fork, as the tables define it; empty if the fork has no value.
-     *
-     * @throws ResultsException if the folder cannot be read.
-     */
-    public static Optional<MetricValue> lastForkValue(final Path folder) {
-        return RunReader.readLastFork(folder)
-                .flatMap(row -> RowMetrics.firstPrimary(row).map(metric -> MetricValue.of(metric, row.forks())));
+    /** Returns whether all rounds were measured. */
+    public boolean isComplete() {
+        return evaluation.run().manifest().complete();
     }
 
     /** Returns the text that {@code fizeau show} prints, ending in a line break. */

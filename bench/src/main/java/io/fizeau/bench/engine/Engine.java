@@ -1,9 +1,7 @@
 package io.fizeau.bench.engine;
 
 import io.fizeau.core.host.HostFiles;
-import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.suite.Metric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +11,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Runs a schedule, round by round. A failure affects only its own fork, and each result is written as soon as its fork or slice
@@ -21,8 +20,6 @@ import java.util.function.Predicate;
 public final class Engine {
     /** A row is abandoned after this many consecutive failures. */
     private static final int MAX_CONSECUTIVE_FAILURES = 2;
-
-    private static final MetricValue NO_VALUE = MetricValue.of(Metric.descriptive("no value", ""));
 
     private final Schedule schedule;
     private final RunWriter writer;
@@ -85,14 +82,14 @@ public final class Engine {
             recordedTime = recordedTime.plus(runRound(round, isNeeded));
             if (sequentialStop.isPresent() && !isStopped()) {
                 final SequentialStop stop = sequentialStop.get();
-                final List<String> estimates =
-                        stop.onRoundEnd(writer, round + 1, recordedTime.plus(scenarioRunner.controlTime()), forkTimes);
+                stop.onRoundEnd(writer, round + 1, recordedTime.plus(scenarioRunner.controlTime()), forkTimes);
                 rounds = stop.plannedRounds(round + 1);
                 writer.onStoppingStatus(stop.status(), rounds);
-                final int forksPerRound =
-                        (int) schedule.rows().stream().filter(isNeeded).count();
-                plannedForks = writer.forkCount() + (rounds - round - 1) * forksPerRound;
-                progress.onEstimates(estimates, rounds, plannedForks);
+            }
+            if (!isStopped()) {
+                final Map<PlannedRow, Integer> remainingForks = remainingForks(isNeeded, round + 1, rounds);
+                plannedForks = remainingForks.values().stream().reduce(writer.forkCount(), Integer::sum);
+                progress.onRoundEnd(rounds, remainingForks);
             }
         }
         scenarioRunner.close();
@@ -100,6 +97,13 @@ public final class Engine {
         final String forkCountText = writer.forkCount() + " of " + plannedForks + " forks";
         writer.finish(isComplete, isComplete ? "" : RunOutcome.stopReason(forkCountText, writer.writeError()));
         return new RunOutcome(!isStopped(), writer.writeError(), failedForkCount);
+    }
+
+    private Map<PlannedRow, Integer> remainingForks(
+            final Predicate<PlannedRow> isNeeded, final int finishedRounds, final int rounds) {
+        return schedule.rows().stream()
+                .filter(isNeeded)
+                .collect(Collectors.toMap(row -> row, row -> schedule.forkCount(row, finishedRounds, rounds)));
     }
 
     private boolean isStopped() {
@@ -138,25 +142,22 @@ public final class Engine {
             final Duration scenarioTime = ForkOutcome.wallClockTime(outcomes);
             rows.forEach(row -> forkTimes.put(row, scenarioTime.dividedBy(rows.size())));
             elapsedTime = elapsedTime.plus(scenarioTime);
+            if (!rows.isEmpty()) {
+                progress.onScenarioEnd(writer::read);
+            }
         }
         writer.onRoundEnd();
-        progress.onRoundEnd(round);
         return elapsedTime;
     }
 
-    /** Reads the fork back from the run folder, so that the progress and the tables show the same value. */
-    private MetricValue lastValue() {
-        return writer.writeError().isEmpty() ? writer.lastForkValue().orElse(NO_VALUE) : NO_VALUE;
-    }
-
     private void recordOutcome(final PlannedRow row, final ForkOutcome outcome) {
+        progress.onForkEnd(row, ForkOutcome.wallClockTime(List.of(outcome)), writer::read);
         if (outcome.isOk()) {
             consecutiveFailures.put(row, 0);
-            progress.onResult(row, lastValue());
             return;
         }
         failedForkCount++;
-        progress.onFailure(row, outcome.reason());
+        progress.onMessage(row + " FAILED: " + outcome.reason());
         if (consecutiveFailures.merge(row, 1, Integer::sum) == MAX_CONSECUTIVE_FAILURES) {
             progress.onMessage("giving up " + row + " after " + MAX_CONSECUTIVE_FAILURES + " consecutive failures"
                     + (outcome.notes().containsKey(Slices.GROUP_NOTE)

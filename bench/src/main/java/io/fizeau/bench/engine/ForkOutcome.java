@@ -1,5 +1,6 @@
 package io.fizeau.bench.engine;
 
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +70,8 @@ public record ForkOutcome(
 
     /** Returns a copy without a result, for a fork that was aborted because the run was interrupted. */
     public ForkOutcome asInterrupted() {
-        return new ForkOutcome(null, "interrupted", notes, findings, serverMetadata, startedAt, Instant.now());
+        return new ForkOutcome(null, "interrupted", notes, findings, serverMetadata, startedAt, Instant.now())
+                .withNotes(Map.of(ForkEntry.INTERRUPTED_NOTE, "true"));
     }
 
     /** Returns whether the fork produced a result, and saw no violation. */

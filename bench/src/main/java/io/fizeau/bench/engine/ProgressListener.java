@@ -1,14 +1,17 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.Run;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/** A listener for the progress of a run. All methods are called by the thread that executes the run. */
+/**
+ * A listener for the progress of a run. All methods are called by the thread that executes the run, and never while a fork
+ * runs. A listener has no thread of its own, which would take CPU time from a measurement.
+ */
 public interface ProgressListener extends AutoCloseable {
-    /** Returns the name of a slice group for a status line. */
-    static String groupName(final List<PlannedRow> rows) {
-        return rows.get(0).scenarioLabel() + ": " + rows.size() + " forks in time slices";
-    }
 
     /** Reports the start of a step other than a recorded fork. */
     void onStep(String description);
@@ -19,45 +22,33 @@ public interface ProgressListener extends AutoCloseable {
     /** Prints a line that stays on the terminal when the display is redrawn. */
     void onMessage(String line);
 
+    /** Reports that one fork is about to start, or several as a slice group. */
+    default void onForksStart(final List<PlannedRow> rows) {}
+
+    /** Reports that a lone fork is about to start, which checks the slices of a row and is not recorded. */
+    default void onControlStart(final PlannedRow row) {}
+
+    /** Reports that a profiled fork is about to start, after the last round. */
+    default void onProfileStart(final PlannedRow row, final String description) {}
+
     /**
-     * Reports the start of a fork.
+     * Reports that a fork is recorded, which may have failed.
      *
-     * @param index the zero-based position in execution order.
-     * @param round the zero-based round.
+     * @param time how long it ran; the row's part of that if rows share the fork.
+     * @param results reads the run so far, as {@link RunWriter#read} does.
      */
-    void onForkStart(int index, int round, PlannedRow row);
+    default void onForkEnd(final PlannedRow row, final Duration time, final Supplier<Optional<Run>> results) {}
 
-    /**
-     * Reports that the forks of one scenario start together as a slice group. {@link #onForkStart} is not called for these
-     * forks.
-     */
-    default void onGroupStart(final int round, final List<PlannedRow> rows) {}
-
-    /**
-     * Reports the state of a sequential run after a round.
-     *
-     * @param estimates one line for each ratio that the stopping rule evaluates.
-     * @param rounds the total number of rounds after which the stopping rule is evaluated next.
-     * @param totalForks the total number of forks in those rounds.
-     */
-    default void onEstimates(final List<String> estimates, final int rounds, final int totalForks) {}
-
-    /** Reports a successful fork, with the value of its first primary metric. */
-    default void onResult(final PlannedRow row, final MetricValue value) {}
-
-    /**
-     * Reports a failed fork.
-     *
-     * @param reason a one-line explanation.
-     */
-    void onFailure(PlannedRow row, String reason);
+    /** Reports that all forks of a scenario in this round are recorded. */
+    default void onScenarioEnd(final Supplier<Optional<Run>> results) {}
 
     /**
      * Reports the end of a round.
      *
-     * @param round the zero-based round.
+     * @param rounds the total number of rounds; in a sequential run, up to the next interim analysis.
+     * @param remainingForks the number of forks that each row still has in those rounds.
      */
-    default void onRoundEnd(final int round) {}
+    default void onRoundEnd(final int rounds, final Map<PlannedRow, Integer> remainingForks) {}
 
     /** Stops the display. Idempotent. */
     @Override

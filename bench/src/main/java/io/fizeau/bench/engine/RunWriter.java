@@ -1,17 +1,13 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.StoppingStatus;
 import java.util.Optional;
 
 /** The run folder, as the engine writes it. A write error does not throw; see {@link #writeError()}. Used by one thread. */
 public interface RunWriter {
-    /** Evaluates the recorded forks as if the run were complete. Throws a {@code ResultsException} if they are unreadable. */
-    RunEvaluation evaluateInterim();
-
-    /** Returns the first primary metric of the latest fork; empty if it has none. */
-    Optional<MetricValue> lastForkValue();
+    /** Returns the recorded forks; empty if there are none or they are unreadable, which the final report explains. */
+    Optional<Run> read();
 
     /**
      * Records a fork at the next position in execution order, and writes its files.

@@ -95,7 +95,7 @@ final class ScenarioRunner implements AutoCloseable {
         unslicedRows.removeAll(slicedRows);
         final Set<PlannedRow> distortionSuspects = new HashSet<>();
         final SliceControl control = new SliceControl();
-        int index = firstIndex + useSpareGroup(slicedRows, firstIndex, round, consumer);
+        int index = firstIndex + useSpareGroup(slicedRows, firstIndex, consumer);
         boolean isLowOnMemory = false;
         while (slicedRows.size() > 1 && !isStopped.getAsBoolean()) {
             final Map<PlannedRow, ForkOutcome> lone =
@@ -106,7 +106,7 @@ final class ScenarioRunner implements AutoCloseable {
                 break;
             }
 
-            progress.onGroupStart(round, slicedRows);
+            progress.onForksStart(slicedRows);
             final int suspensionCount = JobControl.awaitRunning();
             final List<GroupMember> forks = runGroup(slicedRows, index, round, suspensionCount);
             final boolean wasSuspended = suspensionCount != JobControl.suspensionCount();
@@ -200,7 +200,7 @@ final class ScenarioRunner implements AutoCloseable {
         final Map<PlannedRow, ForkOutcome> lone = new LinkedHashMap<>();
         for (final PlannedRow row : rows) {
             if (needsControl(row) && !isStopped.getAsBoolean()) {
-                progress.onStep("Control without time slices: " + row);
+                progress.onControlStart(row);
                 final ForkOutcome outcome = launcher(row).run(row, index, round);
 
                 writer.discardFork(index);
@@ -261,12 +261,10 @@ final class ScenarioRunner implements AutoCloseable {
     }
 
     /** Removes the rows for which a spare group could be recorded, and returns their number. */
-    private int useSpareGroup(
-            final List<PlannedRow> rows, final int firstIndex, final int round, final ForkOutcomeConsumer consumer) {
+    private int useSpareGroup(final List<PlannedRow> rows, final int firstIndex, final ForkOutcomeConsumer consumer) {
         final Map<PlannedRow, ForkOutcome> forks =
                 rows.stream().anyMatch(this::needsControl) ? Map.of() : spareGroups.take(Set.copyOf(rows), firstIndex);
         if (!forks.isEmpty()) {
-            progress.onGroupStart(round, rows);
             controlTime = controlTime.minus(ForkOutcome.wallClockTime(forks.values()));
             keep(forks, List.copyOf(forks.keySet()), forks.size(), firstIndex).forEach(consumer::accept);
             rows.clear();
@@ -350,7 +348,7 @@ final class ScenarioRunner implements AutoCloseable {
 
     private ForkOutcome runUnsliced(
             final PlannedRow row, final int index, final int round, final String defaultReason) {
-        progress.onForkStart(index, round, row);
+        progress.onForksStart(List.of(row));
         final ForkOutcome outcome = unslicedForks.measure(launcher(row), row, index, round);
         final String reason = unsliceableReasons.getOrDefault(row, defaultReason);
         return reason.isEmpty() ? outcome : outcome.withNotes(Map.of(Slices.UNSLICED_NOTE, reason));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The forks that the engine runs, and their order. Immutable.
@@ -17,7 +18,7 @@ import java.util.TreeMap;
  * @param scenarios the groups of rows that are compared with each other; none is empty.
  * @param rounds the number of rounds, which sequential stopping may raise.
  * @param seed determines the order of the forks and of their slices.
- * @param forkTime the estimated mean duration of a fork, including its start-up.
+ * @param forkTimes the estimated duration of a fork of each row, including its start-up.
  * @param slicedRows the rows that alternate in time slices with the other such rows of their scenario.
  * @param controlledRows the sliced rows whose code is not known to tolerate slices, so that lone forks must confirm their results.
  * @param unslicedReasons for other rows, the reason that the result should state.
@@ -26,7 +27,7 @@ public record Schedule(
         List<List<PlannedRow>> scenarios,
         int rounds,
         long seed,
-        Duration forkTime,
+        Map<PlannedRow, Duration> forkTimes,
         Set<PlannedRow> slicedRows,
         Set<PlannedRow> controlledRows,
         Map<PlannedRow, String> unslicedReasons) {
@@ -34,11 +35,12 @@ public record Schedule(
     private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 
     /** The typical cost of a row's control on a shared host, in forks: one lone fork, and one repetition of both kinds. */
-    private static final long CONTROL_FORKS = 3;
+    public static final int CONTROL_FORKS = 3;
 
     /** Copies the collections. */
     public Schedule {
         scenarios = scenarios.stream().map(List::copyOf).toList();
+        forkTimes = Map.copyOf(forkTimes);
         slicedRows = Set.copyOf(slicedRows);
         controlledRows = Set.copyOf(controlledRows);
         unslicedReasons = Map.copyOf(unslicedReasons);
@@ -56,7 +58,27 @@ public record Schedule(
 
     /** Returns the estimated duration of all forks. */
     public Duration estimatedDuration() {
-        return forkTime.multipliedBy(forkCount() + CONTROL_FORKS * controlledRows.size());
+        return estimatedDuration(this::forkTime);
+    }
+
+    /** Returns the duration of all forks, given that of one fork of each row. */
+    public Duration estimatedDuration(final Function<PlannedRow, Duration> forkTime) {
+        return rows().stream()
+                .map(row -> forkTime.apply(row)
+                        .multipliedBy(
+                                (long) forkCount(row, 0, rounds) + (controlledRows.contains(row) ? CONTROL_FORKS : 0)))
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** Returns the estimated duration of a fork of a row; zero if it has no estimate. */
+    public Duration forkTime(final PlannedRow row) {
+        return forkTimes.getOrDefault(row, Duration.ZERO);
+    }
+
+    /** Returns the number of forks of a row from one zero-based round up to another, which is excluded. */
+    public int forkCount(final PlannedRow row, final int fromRound, final int toRound) {
+        final int rowRounds = Math.min(row.rounds(), rounds);
+        return forksBefore(rowRounds, toRound) - forksBefore(rowRounds, fromRound);
     }
 
     /**

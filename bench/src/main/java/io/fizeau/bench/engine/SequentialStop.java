@@ -2,7 +2,6 @@ package io.fizeau.bench.engine;
 
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.SequentialStoppingRule;
-import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
@@ -26,7 +25,6 @@ public final class SequentialStop {
     private Duration timeLimit;
     private StoppingStatus status;
     private Optional<Set<RowKey>> unresolvedRows = Optional.empty();
-    private Duration elapsed = Duration.ZERO;
 
     /**
      * Creates the stopping state. Only time spent in forks counts towards the time limit. The first interim analysis
@@ -39,6 +37,11 @@ public final class SequentialStop {
         this.growsWithWork = growsWithWork;
         this.timeLimit = timeLimit;
         this.status = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), StoppingState.RUNNING);
+    }
+
+    /** Returns a time limit that grows with the work, given the time up to the first analysis. */
+    public static Duration grownLimit(final Duration limit, final Duration firstRounds) {
+        return Collections.max(List.of(limit, firstRounds.multipliedBy(LIMIT_FACTOR)));
     }
 
     StoppingStatus status() {
@@ -65,57 +68,47 @@ public final class SequentialStop {
     }
 
     /**
-     * Evaluates the run folder after a round, and returns the current estimates, one line each.
+     * Analyzes the run if an interim analysis is scheduled after this round, or the time limit is reached.
      *
      * @param forkTimes how long a fork of each row takes.
      */
-    List<String> onRoundEnd(
+    void onRoundEnd(
             final RunWriter writer,
             final int finishedRounds,
-            final Duration totalTime,
+            final Duration elapsed,
             final Map<PlannedRow, Duration> forkTimes) {
-        elapsed = totalTime;
         if (growsWithWork && finishedRounds == rule.roundsAtNextLook(0)) {
-            timeLimit = Collections.max(List.of(timeLimit, elapsed.multipliedBy(LIMIT_FACTOR)));
+            timeLimit = grownLimit(timeLimit, elapsed);
             status = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), status.state());
         }
-        final RunEvaluation evaluation;
-        try {
-            evaluation = writer.evaluateInterim();
-        } catch (final ResultsException e) {
-            // The folder is unreadable. The final report explains that.
-            update(finishedRounds, forkTimes, Set.of(), false);
-            return List.of();
-        }
-        final List<String> estimates = rule.estimates(evaluation);
-        update(finishedRounds, forkTimes, rule.unresolvedRows(evaluation), !estimates.isEmpty());
-        return estimates;
-    }
-
-    private void update(
-            final int finishedRounds,
-            final Map<PlannedRow, Duration> forkTimes,
-            final Set<RowKey> newUnresolvedRows,
-            final boolean isTestable) {
         final boolean isLook = rule.roundsAtNextLook(finishedRounds - 1) == finishedRounds;
-        final Duration nextRoundTime = forkTimes.entrySet().stream()
-                .filter(row -> isLook ? newUnresolvedRows.contains(key(row.getKey())) : needsMoreRounds(row.getKey()))
-                .map(Map.Entry::getValue)
-                .reduce(Duration.ZERO, Duration::plus);
-        final boolean isOutOfTime = finishedRounds >= rule.roundsAtNextLook(0)
-                && elapsed.plus(nextRoundTime).compareTo(timeLimit) > 0;
-        // The analysis at the time limit replaces all remaining analyses, so it does not increase the type I error
-        // rate.
-        if (!isLook && !isOutOfTime) {
+        // The analysis at the time limit replaces all remaining ones, so it does not increase the type I error rate.
+        final boolean isLastAnalysis =
+                !isLook && finishedRounds >= rule.roundsAtNextLook(0) && isOutOfTime(elapsed, forkTimes);
+        if (!isLook && !isLastAnalysis) {
             return;
         }
-        unresolvedRows = Optional.of(newUnresolvedRows);
-        if (newUnresolvedRows.isEmpty()) {
-            status = status.withState(isTestable ? StoppingState.RESOLVED : StoppingState.NOTHING_TESTABLE);
-        } else if (isOutOfTime) {
+        final Optional<RunEvaluation> evaluation = writer.read().map(RunEvaluation::interim);
+        final Set<RowKey> rows = evaluation.map(rule::unresolvedRows).orElse(Set.of());
+        unresolvedRows = Optional.of(rows);
+        if (rows.isEmpty()) {
+            status = status.withState(
+                    evaluation.filter(rule::isTestable).isPresent()
+                            ? StoppingState.RESOLVED
+                            : StoppingState.NOTHING_TESTABLE);
+        } else if (isLastAnalysis || isOutOfTime(elapsed, forkTimes)) {
             status = status.withState(StoppingState.TIME_LIMIT);
         } else if (rule.roundsAtNextLook(finishedRounds) == 0) {
             status = status.withState(StoppingState.MAX_ROUNDS);
         }
+    }
+
+    /** Returns whether another round would end after the time limit. */
+    private boolean isOutOfTime(final Duration elapsed, final Map<PlannedRow, Duration> forkTimes) {
+        final Duration end = forkTimes.entrySet().stream()
+                .filter(row -> needsMoreRounds(row.getKey()))
+                .map(Map.Entry::getValue)
+                .reduce(elapsed, Duration::plus);
+        return end.compareTo(timeLimit) > 0;
     }
 }

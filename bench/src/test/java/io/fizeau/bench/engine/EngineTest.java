@@ -3,7 +3,11 @@ package io.fizeau.bench.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.fizeau.bench.common.settings.Terminal;
+import io.fizeau.bench.coordinator.progress.EtaEstimator;
+import io.fizeau.bench.coordinator.progress.ExtraWork;
 import io.fizeau.bench.coordinator.progress.PlainProgress;
+import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
@@ -24,6 +28,7 @@ import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingState;
+import io.fizeau.results.validity.Validity;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -52,6 +57,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EngineTest {
     private final FakeForks forks = new FakeForks();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
     private List<String> variants = List.of("a", "b");
     private List<String> benchmarks = List.of("x.Bench.one");
     private boolean isControlled;
@@ -71,7 +77,9 @@ class EngineTest {
         benchmarks = List.of("x.Bench.one", "x.Bench.two");
         forks.sharesForks = true;
 
-        assertThat(run(3).rows()).hasSize(4).allMatch(row -> row.successfulForks().size() == 3);
+        assertThat(run(3).rows())
+                .hasSize(4)
+                .allMatch(row -> row.successfulForks().size() == 3);
         assertThat(forks.sharedRowCounts).hasSize(2 * 3).containsOnly(2);
     }
 
@@ -83,8 +91,10 @@ class EngineTest {
         forks.sharesForks = true;
         forks.failingBenchmark = failingBenchmark;
 
-        assertThat(run(3).rows()).hasSize(2).allSatisfy(row -> assertThat(row.successfulForks())
-                .hasSize(row.key().benchmark().equals(failingBenchmark) ? 0 : 3));
+        assertThat(run(3).rows())
+                .hasSize(2)
+                .allSatisfy(row -> assertThat(row.successfulForks())
+                        .hasSize(row.key().benchmark().equals(failingBenchmark) ? 0 : 3));
         assertThat(forks.sharedRowCounts).containsExactly(2, 1, 2, 1, 1);
     }
 
@@ -253,6 +263,26 @@ class EngineTest {
         assertThat(run.manifest().forks())
                 .extracting(ForkEntry::reason)
                 .containsExactly("", "", "interrupted", "interrupted");
+        Run result = RunReader.read(run.location());
+        assertThat(result.rows())
+                .hasSize(2)
+                .allMatch(row ->
+                        row.forks().size() == 1 && Validity.of(result, row).isValid());
+    }
+
+    @Test
+    void shouldPrintOneLinePerScenarioAndRoundToAPipe() {
+        benchmarks = List.of("x.Bench.one", "x.Bench.two");
+        isControlled = true;
+        forks.timeNs = row -> row.name().equals("a") ? 100 : 200;
+        run(3);
+
+        List<String> lines = output.toString(StandardCharsets.UTF_8).lines().toList();
+        assertThat(lines)
+                .hasSize(6)
+                .allSatisfy(line -> assertThat(line).endsWith("so far: a 100 ns (baseline), b 200 ns (2.0x slower)"));
+        assertThat(lines).filteredOn(line -> line.contains("Bench.two")).hasSize(3);
+        assertThat(lines.get(5)).startsWith("[round 3/3, 0 s left] ");
     }
 
     @Test
@@ -324,9 +354,10 @@ class EngineTest {
             run(
                     schedule(Verdict.MIN_ROUNDS),
                     run,
+                    new SweepProgress(new Terminal(out, false, 80)),
                     Optional.of(
                             new SequentialStop(new SequentialStoppingRule(0, MemoryRun.GATE), Duration.ZERO, true)));
-            outcomes.add(run.evaluateInterim().gate().outcome());
+            outcomes.add(RunEvaluation.of(run.read().orElseThrow()).gate().outcome());
             forks.events.clear();
             output.reset();
         }
@@ -358,7 +389,7 @@ class EngineTest {
         Set<PlannedRow> rows = forks.sharesForks
                 ? Set.of()
                 : scenarios.stream().flatMap(List::stream).collect(Collectors.toSet());
-        return new Schedule(scenarios, rounds, 1, Duration.ZERO, rows, isControlled ? rows : Set.of(), Map.of());
+        return new Schedule(scenarios, rounds, 1, Map.of(), rows, isControlled ? rows : Set.of(), Map.of());
     }
 
     private Run run(int rounds, Optional<SequentialStop> stop) {
@@ -382,17 +413,21 @@ class EngineTest {
                 List.of(),
                 entries,
                 RunChecks.DEFAULT);
-        run(schedule, new RunRecorder(folder, schedule, "", List.of(), Map.of(), metadata), stop);
-        return RunReader.read(folder.path());
+        EtaEstimator eta = new EtaEstimator(schedule, any -> Duration.ZERO, ExtraWork.NONE, () -> forks.nowNs);
+        run(
+                schedule,
+                new RunRecorder(folder, schedule, "", List.of(), Map.of(), metadata),
+                new PlainProgress(out, eta, () -> forks.nowNs),
+                stop);
+        return folder.reader().readAllForks();
     }
 
-    private void run(Schedule schedule, RunWriter writer, Optional<SequentialStop> stop) {
+    private void run(Schedule schedule, RunWriter writer, ProgressListener progress, Optional<SequentialStop> stop) {
         new Engine(
                         schedule,
                         variants.stream().collect(Collectors.toMap(name -> name, name -> forks)),
                         writer,
-                        new PlainProgress(
-                                new PrintStream(output, true, StandardCharsets.UTF_8), schedule, () -> forks.nowNs),
+                        progress,
                         isInterrupted,
                         availableBytes)
                 .run(stop);

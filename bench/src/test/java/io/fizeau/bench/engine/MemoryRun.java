@@ -1,7 +1,6 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
@@ -38,7 +37,8 @@ final class MemoryRun implements RunWriter {
     }
 
     @Override
-    public RunEvaluation evaluateInterim() {
+    public Optional<Run> read() {
+        ComparisonPlan plan = template.manifest().comparison();
         Manifest manifest = new Manifest(
                 "",
                 true,
@@ -61,12 +61,11 @@ final class MemoryRun implements RunWriter {
                 List.of(),
                 Map.of(),
                 "none",
-                template.manifest().comparison());
+                new ComparisonPlan(plan.baseline(), plan.variants(), plan.order(), List.of(), GATE, List.of()));
         List<Row> rows = forks.entrySet().stream()
                 .map(row -> new Row(row.getKey(), row.getValue(), Optional.empty()))
                 .toList();
-        return RunEvaluation.of(
-                new Run(template.location(), template.files(), manifest, true, rows, List.of(), List.of()), "", GATE);
+        return Optional.of(new Run(template.location(), template.files(), manifest, true, rows, List.of(), List.of()));
     }
 
     @Override
@@ -94,11 +93,6 @@ final class MemoryRun implements RunWriter {
     @Override
     public void onRoundEnd() {
         finishedRounds++;
-    }
-
-    @Override
-    public Optional<MetricValue> lastForkValue() {
-        return Optional.empty();
     }
 
     @Override

@@ -155,6 +155,7 @@ final class ComparisonEngine {
                 ratio,
                 SIGNIFICANCE,
                 verdict,
+                false,
                 notes(pairing, baseline, candidate));
     }
 

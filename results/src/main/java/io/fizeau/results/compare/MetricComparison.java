@@ -16,6 +16,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  * @param ratio the estimate of {@code value} divided by {@code baselineValue}. Its interval is the only one: tables, charts,
  *     the verdict, the stopping rule and the gate all use it.
  * @param alpha 1 minus the confidence level of that interval.
+ * @param hasEarlierVerdict whether {@code ratio} and {@code verdict} come from fewer rounds than the values.
  * @param notes the reasons why a side is invalid, and warnings about missing or uncertain forks.
  */
 public record MetricComparison(
@@ -42,6 +44,7 @@ public record MetricComparison(
 
         double alpha,
         Verdict verdict,
+        boolean hasEarlierVerdict,
         List<String> notes) {
     /** More than slices raised any percentile in {@code docs/methodology/time-slices.md}. */
     private static final double MAX_SLICE_BIAS = 2;
@@ -77,7 +80,31 @@ public record MetricComparison(
                 interval,
                 testAlpha,
                 testVerdict,
+                false,
                 Stream.concat(notes.stream(), rankNote).toList());
+    }
+
+    /** Returns these values with the result of the last scheduled test. A reason why no test is possible remains. */
+    MetricComparison withVerdictOf(final Optional<MetricComparison> lastTest) {
+        if (!verdict.isTested() && verdict != Verdict.TOO_FEW_ROUNDS) {
+            return this;
+        }
+        final Optional<MetricComparison> test = lastTest.filter(earlier -> earlier.verdict.isTested());
+        final MetricComparison source = test.orElse(this);
+        return new MetricComparison(
+                baseline,
+                row,
+                metric,
+                checks,
+                baselineValue,
+                value,
+                design,
+                samples,
+                source.ratio,
+                source.alpha,
+                test.isPresent() ? source.verdict : Verdict.PENDING,
+                source.ratio.pairs() != ratio.pairs(),
+                notes);
     }
 
     private Verdict verdictOf(final RatioEstimate interval) {
@@ -245,6 +272,9 @@ public record MetricComparison(
     }
 
     private boolean hasInterval() {
-        return !Double.isNaN(reportedRatio()) && !Double.isNaN(ratio.low());
+        return verdict != Verdict.PENDING
+                && !hasEarlierVerdict
+                && !Double.isNaN(reportedRatio())
+                && !Double.isNaN(ratio.low());
     }
 }

@@ -24,7 +24,12 @@ final class OutcomeText {
     static String of(final MetricComparison comparison) {
         final Metric metric = comparison.metric();
         final RatioEstimate interval = comparison.ratio();
+        if (comparison.hasEarlierVerdict()) {
+            return comparison.changeInWords() + " (" + comparison.verdictText() + " after " + interval.pairs()
+                    + " rounds)";
+        }
         return switch (comparison.verdict()) {
+            case PENDING -> comparison.changeInWords() + " (" + comparison.verdictText() + ')';
             case BETTER, WORSE, CHANGED -> change(metric, comparison.reportedRatio()) + " (" + range(interval) + ')';
             case EQUIVALENT ->
                 "same (within "

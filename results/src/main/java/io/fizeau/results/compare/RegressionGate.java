@@ -30,6 +30,9 @@ public final class RegressionGate {
 
     /** Adds a comparison of the row with the given name. */
     void add(final String name, final MetricComparison comparison) {
+        if (comparison.verdict() == Verdict.PENDING) {
+            return; // the incomplete run is one doubt for all its comparisons
+        }
         switch (comparison.gateOutcome()) {
             case PASSED -> {
                 if (comparison.verdict().isTested() && comparison.isRequired()) {

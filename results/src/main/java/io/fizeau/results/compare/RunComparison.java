@@ -47,6 +47,9 @@ public record RunComparison(
 
     private static void addRows(final RegressionGate gate, final ComparisonSide side, final boolean isCandidate) {
         for (final Run run : side.runs()) {
+            if (run.manifest().lacksRounds()) {
+                gate.addDoubt(run.name() + " is incomplete");
+            }
             run.rows().forEach(row -> gate.addRow(row.key() + " in " + run.name(), row, isCandidate && run.isIntact()));
         }
     }

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 
 /**
  * The comparisons within one run: between its variants or, if it has none, between the values of the parameter that
- * each suite declares. Immutable.
+ * each suite declares. A run that lacks rounds has only the verdicts of its last scheduled test, because a test at a
+ * time of the user's choice would raise the error rate. Immutable.
  */
 public final class RunEvaluation {
     private final Run run;
@@ -39,7 +40,7 @@ public final class RunEvaluation {
     private final Map<RowKey, List<MetricComparison>> byRow;
     private final Map<RowKey, List<MetricComparison>> byBaseline;
 
-    private RunEvaluation(final Run run, final String baseline, final RunChecks options) {
+    private RunEvaluation(final Run run, final String baseline, final RunChecks options, final boolean isTest) {
         this.run = run;
         this.checks = options;
         scenarios = ScenarioGrouper.group(run, baseline);
@@ -55,14 +56,11 @@ public final class RunEvaluation {
         }
         final ComparisonMetricSelector metricSelector =
                 new ComparisonMetricSelector(pairings, options, looksForChanges());
-        comparisons = ComparisonEngine.compare(pairings, design(), significance(), metricSelector, looksForChanges());
+        final List<MetricComparison> tests =
+                ComparisonEngine.compare(pairings, design(), significance(), metricSelector, looksForChanges());
+        comparisons = isTest ? tests : withLastVerdicts(tests, baseline);
         metricErrors = options.metrics().isEmpty() ? List.of() : metricSelector.errors();
-        // A metric that the run itself selected is valid, but has no values if its forks failed.
-        if (!metricErrors.isEmpty()
-                && !options.metrics()
-                        .equals(run.manifest().comparison().checks().metrics())) {
-            throw new ResultsException(metricErrors.get(0));
-        }
+
         byRow = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::row));
         byBaseline = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::baseline));
     }
@@ -79,7 +77,37 @@ public final class RunEvaluation {
      * @throws ResultsException if the baseline or a metric is unknown. The message lists the known ones.
      */
     public static RunEvaluation of(final Run run, final String baseline, final RunChecks options) {
-        return new RunEvaluation(run, baseline, options);
+        final RunEvaluation evaluation =
+                new RunEvaluation(run, baseline, options, !run.manifest().lacksRounds());
+        // A metric that the run itself selected is valid, but has no values if its forks failed.
+        if (!evaluation.metricErrors.isEmpty()
+                && !options.metrics()
+                        .equals(run.manifest().comparison().checks().metrics())) {
+            throw new ResultsException(evaluation.metricErrors.get(0));
+        }
+        return evaluation;
+    }
+
+    /** Tests all forks of a run in progress, for its stopping rule. */
+    public static RunEvaluation interim(final Run run) {
+        return new RunEvaluation(run, "", run.manifest().comparison().checks(), true);
+    }
+
+    private List<MetricComparison> withLastVerdicts(final List<MetricComparison> current, final String baseline) {
+        final int rounds = run.manifest()
+                .stopping()
+                .map(status -> SequentialStoppingRule.roundsAtLastLook(
+                        status, run.manifest().rounds().finished()))
+                .orElse(0);
+        final Map<RowKey, List<MetricComparison>> lastTests = rounds == 0
+                ? Map.of()
+                : new RunEvaluation(run.filter(fork -> fork.round() < rounds), baseline, checks, true).byRow;
+        return current.stream()
+                .map(comparison -> comparison.withVerdictOf(lastTests.getOrDefault(comparison.row(), List.of()).stream()
+                        .filter(test ->
+                                test.metric().id().equals(comparison.metric().id()))
+                        .findFirst()))
+                .toList();
     }
 
     /** Returns the evaluated run. */

@@ -2,6 +2,7 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.document.Document;
 import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,11 @@ public record Scenario(
         Map<String, String> labels,
         String comparedParameter,
         List<ScenarioMember> members) {
+
+    /** Returns the scenarios of a run in the order of the tables, without evaluating them. */
+    public static List<Scenario> allOf(final Run run) {
+        return ScenarioGrouper.group(run, "");
+    }
 
     /** Returns the shared parameters that a reader needs, such as {@code 32 B, link delay=20ms}; may be empty. */
     public String title() {

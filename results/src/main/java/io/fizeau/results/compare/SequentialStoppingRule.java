@@ -1,6 +1,5 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.JarMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RowKey;
@@ -45,6 +44,14 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
         return Math.max(1, looks) / 100.0;
     }
 
+    /** Returns the number of rounds at the latest interim analysis, or 0 if there was none. */
+    static int roundsAtLastLook(final StoppingStatus status, final int finishedRounds) {
+        if (status.precision() > 0) {
+            return finishedRounds < Verdict.MIN_ROUNDS ? 0 : finishedRounds;
+        }
+        return ROUNDS_AT_LOOKS.stream().filter(look -> look <= finishedRounds).reduce(0, Math::max);
+    }
+
     /** Returns the number of rounds after which the next interim analysis takes place, or 0 if there is none. */
     public int roundsAtNextLook(final int finishedRounds) {
         if (precision > 0) {
@@ -69,20 +76,10 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the ratio and the interval of each deciding comparison, one line each. */
-    public List<String> estimates(final RunEvaluation evaluation) {
+    /** Returns whether any comparison that decides when to stop can reach a verdict. */
+    public boolean isTestable(final RunEvaluation evaluation) {
         return decidingComparisons(evaluation)
-                .filter(comparison -> !comparison.intervalText().isEmpty())
-                .map(comparison -> evaluation.fullName(comparison.row()) + ", "
-                        + comparison.metric().label() + ": " + comparison.ratioText()
-                        + (comparison.ratio().halfWidth() > 1
-                                ? " (the interval is still too wide to show)"
-                                : " +-"
-                                        + NumberFormats.percent(
-                                                comparison.ratio().halfWidth()) + " ("
-                                        + comparison.intervalHeading() + ' ' + comparison.intervalText()
-                                        + ')'))
-                .toList();
+                .anyMatch(comparison -> !comparison.intervalText().isEmpty());
     }
 
     /** Returns the comparisons that decide when to stop. */

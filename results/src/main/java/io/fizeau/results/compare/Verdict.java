@@ -25,6 +25,8 @@ public enum Verdict {
     NO_BASELINE("no baseline", "the baseline has no value"),
     /** There are fewer than {@link #MIN_ROUNDS} rounds. */
     TOO_FEW_ROUNDS("too few rounds", "a verdict needs " + Verdict.MIN_ROUNDS + " rounds"),
+    /** The run has not reached a scheduled test of this comparison. */
+    PENDING("no verdict", "the run has not reached a scheduled test"),
     /** The percentile is uncertain on one side, or censored on both. */
     UNCERTAIN("uncertain", "the percentile is uncertain"),
     /** Host stalls determine the value of one side, and can explain the difference. */

@@ -46,6 +46,27 @@ public final class Grid {
         maxFirstWidth = maxWidth;
     }
 
+    /**
+     * Returns a grid without as many columns as exceed a width, from the second last to the left. The first two and the last
+     * column always remain.
+     */
+    public Grid narrowedTo(final int maxWidth) {
+        if (columns.size() <= 3 || width() <= maxWidth) {
+            return this;
+        }
+        final Grid narrower = new Grid(withoutSecondLast(columns).toArray(GridColumn[]::new));
+        rows.forEach(cells -> narrower.rows.add(cells.size() == 1 ? cells : withoutSecondLast(cells)));
+        narrower.highlights.putAll(highlights);
+        narrower.maxFirstWidth = maxFirstWidth;
+        return narrower.narrowedTo(maxWidth);
+    }
+
+    private static <T> List<T> withoutSecondLast(final List<T> list) {
+        final List<T> copy = new ArrayList<>(list);
+        copy.remove(list.size() - 2);
+        return copy;
+    }
+
     /** Returns the columns from left to right. */
     public List<GridColumn> columns() {
         return columns;

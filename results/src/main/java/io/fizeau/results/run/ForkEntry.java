@@ -25,6 +25,9 @@ public record ForkEntry(
         Map<String, String> notes,
         List<ForkFinding> findings) {
 
+    /** The note of a fork that the interruption of its run aborted. Such a fork has not failed by itself. */
+    public static final String INTERRUPTED_NOTE = "interrupted";
+
     /** Returns whether the fork saw corruption, loss or a safety violation. */
     public boolean hasViolation() {
         return findings.stream().anyMatch(ForkFinding::violates);

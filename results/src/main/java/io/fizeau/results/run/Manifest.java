@@ -68,6 +68,11 @@ public record Manifest(
                 + (build.getOrDefault("gitDirty", "").equals("true") ? "-dirty" : "");
     }
 
+    /** Returns whether planned rounds are missing, because the run is still going on or was stopped. A sweep plans none. */
+    public boolean lacksRounds() {
+        return !complete && sweep.isEmpty() && rounds.finished() < rounds.planned();
+    }
+
     /** Returns the entry of a transport spec, if the manifest lists it. */
     public Optional<ManifestTransport> transport(final String spec) {
         return transports.stream().filter(t -> t.spec().equals(spec)).findFirst();

@@ -3,6 +3,7 @@ package io.fizeau.results.run;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A parsed run: a run folder, a packed run, or a JMH JSON file of any project.
@@ -34,6 +35,20 @@ public record Run(
     /** Returns the row with the given key, if any. */
     public Optional<Row> row(final RowKey key) {
         return rows.stream().filter(r -> r.key().equals(key)).findFirst();
+    }
+
+    /** Returns the run with only some of its forks, and without the rows that then have none. The manifest is the same. */
+    public Run filter(final Predicate<ForkEntry> isIncluded) {
+        final List<Row> remaining = rows.stream()
+                .map(row -> new Row(
+                        row.key(),
+                        row.forks().stream()
+                                .filter(fork -> isIncluded.test(fork.entry()))
+                                .toList(),
+                        row.suite()))
+                .filter(row -> !row.forks().isEmpty())
+                .toList();
+        return new Run(location, files, manifest, hasManifest, remaining, problems, trials);
     }
 
     /** Returns the name of the run folder or file. */

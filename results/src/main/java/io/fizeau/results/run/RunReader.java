@@ -1,7 +1,6 @@
 package io.fizeau.results.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,59 +8,64 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * Reads a run folder, a packed run or a JMH JSON file, tolerating partial data. A fork with a missing or corrupt file
- * becomes a failed fork, and a run folder without a manifest becomes an incomplete run. Stateless.
+ * becomes a failed fork, and a run folder without a manifest becomes an incomplete run. An instance follows a
+ * run in progress, and parses each fork only once. Not thread-safe.
  */
 public final class RunReader {
     private static final String MANIFEST = "manifest.json";
 
-    private RunReader() {}
+    private final Path location;
+    private final Map<ForkEntry, ForkResult> parsedForks = new HashMap<>();
+
+    /** Creates a reader for repeated reads of one run. */
+    public RunReader(final Path location) {
+        this.location = location;
+    }
 
     /**
-     * Reads a run, which has at least one row. Parts are merged in memory; nothing is written.
+     * Reads the {@linkplain #readResult result} of a run, which has at least one row.
+     * Parts are merged in memory; nothing is written.
      *
      * @param location a run folder, a {@link PackedRun}, or a JMH JSON file.
      * @throws ResultsException if the input is missing, not JSON, truncated, of another schema, or has no forks.
      */
     public static Run read(final Path location) {
+        return new RunReader(location).readResult();
+    }
+
+    /**
+     * Reads the complete rounds, or the finished forks if there is no such round. A later fork is included only if it failed
+     * by itself or saw a violation. Fails like {@link #read}.
+     */
+    public Run readResult() {
+        final Run run = readAllForks();
+        // The parts of a Slurm run end independently, so it has no single unfinished round.
+        if (!run.manifest().lacksRounds() || RunParts.isSubmitted(run.files())) {
+            return run;
+        }
+        final int rounds = Math.max(1, run.manifest().rounds().finished());
+        final Run result = run.filter(fork -> fork.hasViolation()
+                || (fork.ok() ? fork.round() < rounds : !fork.notes().containsKey(ForkEntry.INTERRUPTED_NOTE)));
+        if (result.rows().isEmpty()) {
+            throw ResultsException.emptyRun(location, "no fork has finished");
+        }
+        return result;
+    }
+
+    /** Reads all forks, also those of an unfinished round. Fails like {@link #read}. */
+    public Run readAllForks() {
         final RunFiles files = RunFiles.open(location);
         final Run run = ResultsException.isolate(location, () -> parse(files));
         // Unlike a damaged file, an exceeded budget fails the whole run, because it affects arbitrary forks.
         files.budget().checkLimit();
         return run;
-    }
-
-    /**
-     * Reads a run between two of its rounds as if it were complete, for an interim analysis.
-     *
-     * @throws ResultsException if the folder cannot be read or contains no fork.
-     */
-    public static Run readInterim(final Path folder) {
-        final RunFiles files = RunFiles.open(folder);
-        final JsonNode manifest = manifestJson(files);
-        ((ObjectNode) manifest).put("complete", true);
-        return readWithManifest(files, ManifestReader.read(manifest, files), new ArrayList<>());
-    }
-
-    /**
-     * Reads only the latest fork of a run, as a row of one fork.
-     *
-     * @throws ResultsException if the folder cannot be read.
-     */
-    public static Optional<Row> readLastFork(final Path folder) {
-        final RunFiles files = RunFiles.open(folder);
-        final Manifest manifest = ManifestReader.read(manifestJson(files), files);
-        if (manifest.forks().isEmpty()) {
-            return Optional.empty();
-        }
-        final ForkEntry entry = manifest.forks().get(manifest.forks().size() - 1);
-        return Optional.of(rows(Map.of(entry.key(), List.of(readFork(files, entry))), manifest)
-                .get(0));
     }
 
     /**
@@ -75,7 +79,7 @@ public final class RunReader {
                 : JsonFile.read(files.file(MANIFEST), Manifest.SCHEMA);
     }
 
-    private static Run parse(final RunFiles files) {
+    private Run parse(final RunFiles files) {
         if (RunParts.isSubmitted(files)) {
             final RunParts parts = new RunParts(files);
             final Manifest manifest = ManifestReader.read(parts.manifest(), files);
@@ -87,7 +91,7 @@ public final class RunReader {
         return readWithManifest(files, ManifestReader.read(manifestJson(files), files), new ArrayList<>());
     }
 
-    private static Run readWithManifest(final RunFiles files, final Manifest manifest, final List<String> problems) {
+    private Run readWithManifest(final RunFiles files, final Manifest manifest, final List<String> problems) {
         if (manifest.forks().isEmpty()) {
             throw ResultsException.emptyRun(
                     files.location().resolve(MANIFEST),
@@ -97,10 +101,11 @@ public final class RunReader {
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
         // Parsing the fork files dominates the read time, and there may be thousands.
         final List<ForkResult> forks = manifest.forks().parallelStream()
-                .map(entry -> readFork(files, entry))
+                .map(entry -> Objects.requireNonNullElseGet(parsedForks.get(entry), () -> readFork(files, entry)))
                 .toList();
         for (int i = 0; i < forks.size(); i++) {
             final ForkResult fork = forks.get(i);
+            parsedForks.put(manifest.forks().get(i), fork);
             rows.computeIfAbsent(fork.entry().key(), key -> new ArrayList<>()).add(fork);
             if (manifest.forks().get(i).ok() && !fork.entry().ok()) {
                 problems.add(fork.entry().reason());

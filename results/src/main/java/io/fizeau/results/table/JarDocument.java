@@ -75,7 +75,7 @@ final class JarDocument {
                 footer);
     }
 
-    private Grid grid() {
+    Grid grid() {
         return ComparisonTable.outcomes(comparisons, this::name);
     }
 

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 final class OutcomeTable {
     private static final String INDENT = "  ";
     private static final String SEPARATOR = "; ";
-    private static final int MAX_SHORT_NAME = 20;
+    static final int MAX_SHORT_NAME = 20;
 
     private final RunEvaluation evaluation;
     private final List<Scenario> scenarios;
@@ -52,7 +52,7 @@ final class OutcomeTable {
         this.sharedQualifiers = sharedQualifiers();
     }
 
-    DocumentTable table() {
+    DocumentTable table(final int width) {
         for (final SuiteColumn column : SuiteTable.columns(evaluation, scenarios, false)) {
             addColumn(
                     column.heading(),
@@ -70,11 +70,11 @@ final class OutcomeTable {
         if (hasOutcomes || columns.isEmpty()) {
             columns.put(GridColumn.left(outcomeHeading()), this::outcome);
         }
-        if (grid(title(), false).width() <= Document.NARROW_WIDTH) {
+        if (grid(title(), false).width() <= width) {
             return new DocumentTable(grid(title(), false));
         }
-        final Grid grid = grid("", grid("", false).width() > Document.NARROW_WIDTH);
-        if (grid.width() > Document.NARROW_WIDTH) {
+        final Grid grid = grid("", grid("", false).width() > width);
+        if (grid.width() > width) {
             grid.limitFirstColumn(INDENT.length() + MAX_SHORT_NAME);
         }
         return new DocumentTable(title(), grid, List.of());
@@ -247,7 +247,7 @@ final class OutcomeTable {
                         member.key().param(evaluation.scenario(member.key()).comparedParameter()));
     }
 
-    private String name(final ScenarioMember member) {
+    String name(final ScenarioMember member) {
         return sharedQualifiers.isEmpty() || comparedValue(member).isEmpty() ? member.name() : comparedValue(member);
     }
 
@@ -352,7 +352,7 @@ final class OutcomeTable {
                 : Highlight.BAD;
     }
 
-    private Optional<MetricComparison> leadComparison(final ScenarioMember member) {
+    Optional<MetricComparison> leadComparison(final ScenarioMember member) {
         return evaluation.comparison(member, evaluation.leadMetric(evaluation.scenario(member.key())));
     }
 

@@ -73,10 +73,10 @@ final class RunDocument {
         final RunHeader header = new RunHeader(run);
         final List<LabeledText> headerLines = variants();
         final List<DocumentTable> tables = new ArrayList<>();
-        for (final List<Scenario> scenarios : scenariosBySuite()) {
+        for (final List<Scenario> scenarios : scenariosBySuite(evaluation)) {
             final OutcomeTable table = new OutcomeTable(evaluation, scenarios);
             LabeledText.of("", table.reversals()).forEach(headerLines::add);
-            tables.add(table.table());
+            tables.add(table.table(Document.NARROW_WIDTH));
             tables.addAll(table.furtherTables());
         }
         sizeClasses().ifPresent(tables::add);
@@ -113,7 +113,7 @@ final class RunDocument {
         headerLines.addAll(JvmSummary.of(run));
         headerLines.addAll(header.lines());
         final List<DocumentTable> tables = new ArrayList<>();
-        for (final List<Scenario> scenarios : scenariosBySuite()) {
+        for (final List<Scenario> scenarios : scenariosBySuite(evaluation)) {
             tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios).grid(footnotes)));
             tables.addAll(new OutcomeTable(evaluation, scenarios).furtherTables());
         }
@@ -138,7 +138,7 @@ final class RunDocument {
                 "details", "./fizeau show " + ShortNames.fromWorkingDirectory(run.location()) + " --full");
     }
 
-    private Collection<List<Scenario>> scenariosBySuite() {
+    static Collection<List<Scenario>> scenariosBySuite(final RunEvaluation evaluation) {
         return evaluation.scenarios().stream()
                 .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
                 .values();

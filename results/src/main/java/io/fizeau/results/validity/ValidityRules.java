@@ -10,7 +10,6 @@ import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
-import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
@@ -205,23 +204,12 @@ final class ValidityRules {
                 reasons));
     }
 
-    /**
-     * Checks for missing forks. Invalidates all rows of a run that stopped early, because optional stopping biases
-     * confidence intervals. Sweeps are exempt because they have no rounds.
-     */
+    /** Checks for forks that are missing in a finished round. Sweeps are exempt because they have no rounds. */
     private static Stream<Finding> checkMissingForks(final Run run, final Row row) {
         if (!run.hasManifest() || run.manifest().sweep().isPresent()) {
             return Stream.empty();
         }
-        final RoundCounts rounds = run.manifest().rounds();
-        if (!run.manifest().complete() && rounds.finished() < rounds.planned()) {
-            return Stream.of(Finding.invalid(
-                    FindingKind.FORKS_MISSING,
-                    "forks missing",
-                    "forks missing: the run stopped after {finished} of {planned} rounds",
-                    rounds.finished(),
-                    rounds.planned()));
-        }
+
         final Set<Integer> missingRounds = run.rows().stream()
                 .filter(other -> other.key().benchmark().equals(row.key().benchmark()))
                 // A scenario of a sequential run can pause, if a later analysis finds it unresolved again.
@@ -231,6 +219,9 @@ final class ValidityRules {
                 .flatMap(other -> rounds(other).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         missingRounds.removeAll(rounds(row));
+        if (run.manifest().lacksRounds()) {
+            missingRounds.removeIf(round -> round >= run.manifest().rounds().finished());
+        }
         if (run.manifest().stopping().isPresent()
                 && row.forks().get(row.forks().size() - 1).entry().ok()) {
             // In a sequential run, each scenario stops independently.

@@ -13,6 +13,7 @@ import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -61,7 +62,7 @@ class RegressionGateTest {
         assertThat(execute("show", run, "--html", "--out", folder.resolve("report.html"))
                         .status())
                 .isEqualTo(status);
-        RunEvaluation interim = RunResults.evaluateInterim(run);
+        RunEvaluation interim = RunEvaluation.interim(RunReader.read(run));
         assertThat(new SequentialStoppingRule(0, checks).unresolvedRows(interim))
                 .hasSize(needsMoreRounds ? 2 : 0);
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.RunResults;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.RunChecks;
@@ -56,7 +55,7 @@ class TimeSlicesTest {
                 .halfWidth();
         run.rounds(8, 6).incomplete("running").manifest().putObject("stopping").put("precision", 0);
 
-        RunEvaluation interim = RunResults.evaluateInterim(run.write());
+        RunEvaluation interim = RunEvaluation.interim(RunReader.read(run.write()));
 
         // t(0.995, 5) / t(0.975, 5)
         assertThat(interim.comparisons().get(0).ratio().halfWidth() / fixed).isCloseTo(1.569, withinPercentage(1));

@@ -3,7 +3,6 @@ package io.fizeau.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.fizeau.results.RunResults;
 import io.fizeau.results.StoredRuns;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
@@ -18,6 +17,7 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.table.ProvisionalText;
 import io.fizeau.results.table.SweepCurve;
 import io.fizeau.results.table.SweepPoint;
 import io.fizeau.results.table.SweepTable;
@@ -44,10 +44,16 @@ class OneValueTest {
     void shouldReportTheValueOfTheTableAfterAFork(SuiteDescriptor suite) {
         Path run = new SuiteRunBuilder(folder).rounds(1).row(suite, Map.of(), 1).write();
 
-        assertThat(RunResults.lastForkValue(run))
-                .contains(RowMetrics.value(
-                        RunReader.read(run).rows().get(0),
-                        suite.primaryMetrics().get(0)));
+        Run read = RunReader.read(run);
+        assertThat(ProvisionalText.scenarioLines(read, 0))
+                .singleElement()
+                .asString()
+                .contains(
+                        suite.title(),
+                        RowMetrics.value(
+                                        read.rows().get(0),
+                                        suite.primaryMetrics().get(0))
+                                .text());
     }
 
     @Test

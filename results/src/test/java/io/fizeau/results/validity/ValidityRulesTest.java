@@ -94,12 +94,12 @@ class ValidityRulesTest {
     }
 
     @Test
-    void shouldInvalidateRunThatStoppedEarly() {
+    void shouldNotInvalidateARunThatStoppedEarly() {
         builder.incomplete("interrupted")
                 .closed(0, "tcp-nio", 8000)
                 .closed(1, "tcp-nio", 8000)
                 .rounds(6, 2);
-        assertThat(firstRowValidity().reasons()).containsExactly("forks missing: the run stopped after 2 of 6 rounds");
+        assertThat(firstRowValidity().reasons()).isEmpty();
     }
 
     @Test

@@ -33,6 +33,7 @@ import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.progress.EtaEstimator;
 import io.fizeau.bench.coordinator.progress.ProgressListeners;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.run.ProfileRunner;
@@ -49,7 +50,6 @@ import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
@@ -64,8 +64,8 @@ import java.util.stream.Collectors;
 /** Prints the plan of every kind of experiment, and selects the display of its progress. */
 record PlanPrinter(RunContext context) implements RunListener {
     @Override
-    public void onPlan(final Plan plan, final List<PreparedVariant> variants) {
-        printSummary(plan, variants);
+    public void onPlan(final Plan plan, final List<PreparedVariant> variants, final EtaEstimator eta) {
+        printSummary(plan, variants, eta);
         if (!context.isDryRun()) {
             return;
         }
@@ -80,8 +80,8 @@ record PlanPrinter(RunContext context) implements RunListener {
     }
 
     @Override
-    public ProgressListener onStart(final Plan plan, final List<PreparedVariant> variants) {
-        printSummary(plan, variants);
+    public ProgressListener onStart(final Plan plan, final List<PreparedVariant> variants, final EtaEstimator eta) {
+        printSummary(plan, variants, eta);
         if (plan.rows() instanceof SuitePlan) {
             println(Diagnostics.loadSummary());
             if (plan.servers().noneMatch(ServerLocation::isExternal)) {
@@ -89,20 +89,20 @@ record PlanPrinter(RunContext context) implements RunListener {
             }
         }
         final Terminal terminal = context.settings().terminal();
-        return plan.isSweep()
-                ? new SweepProgress(terminal.onStandardError())
-                : ProgressListeners.create(terminal, plan.schedule());
+        return plan.isSweep() ? new SweepProgress(terminal.onStandardError()) : ProgressListeners.create(terminal, eta);
     }
 
-    private void printSummary(final Plan plan, final List<PreparedVariant> variants) {
+    private void printSummary(final Plan plan, final List<PreparedVariant> variants, final EtaEstimator eta) {
         if (plan.rows() instanceof SuitePlan rows) {
-            WorkloadText.describe(rows.workload(), !plan.experiment().isDefault(SPEED))
+            WorkloadText.describe(
+                            rows.workload(),
+                            plan.isSweep() || !plan.experiment().isDefault(SPEED))
                     .forEach(this::println);
         }
         if (plan.isSweep()) {
-            printSweep(plan);
+            printSweep(plan, eta);
         } else {
-            printRounds(plan);
+            printRounds(plan, eta);
         }
         printVariants(plan, variants);
         LabeledText.byReason("Not measured", plan.rows().skipped().entrySet().stream())
@@ -112,7 +112,7 @@ record PlanPrinter(RunContext context) implements RunListener {
         plan.rows().notes().forEach(note -> println("Note: " + note));
     }
 
-    private void printSweep(final Plan plan) {
+    private void printSweep(final Plan plan, final EtaEstimator eta) {
         final SweepPlan sweep = SweepPlan.of(plan);
         final String limits =
                 sweep.limits().stream().map(limit -> " or " + limit.text()).collect(Collectors.joining());
@@ -120,11 +120,12 @@ record PlanPrinter(RunContext context) implements RunListener {
                 + ", from " + plan.experiment().get(SWEEP_FROM) + "/s until the rate" + limits
                 + " fails, to within " + SWEEP_PRECISION.format(sweep.precision())
                 + ", " + NumberFormats.pluralize(sweep.rounds(), "fork") + " of " + SWEEP_TIME.format(sweep.stepTime())
-                + " near the limit, about " + NumberFormats.estimate(sweep.estimatedDuration())
+                + " near the limit, about "
+                + NumberFormats.estimate(sweep.estimatedDuration().plus(eta.minRemaining()))
                 + "; seed " + plan.schedule().seed());
     }
 
-    private void printRounds(final Plan plan) {
+    private void printRounds(final Plan plan, final EtaEstimator eta) {
         final Experiment experiment = plan.experiment();
         final Schedule schedule = plan.schedule();
         final String size = experiment.jar().isPresent()
@@ -133,7 +134,7 @@ record PlanPrinter(RunContext context) implements RunListener {
                         + NumberFormats.pluralize(schedule.rows().size(), "row");
         println(size + ", " + NumberFormats.pluralize(schedule.rounds(), "round") + fewerRounds(schedule)
                 + ", " + NumberFormats.pluralize(plan.rows().forkCount(), "fork")
-                + ", about " + NumberFormats.estimate(schedule.estimatedDuration()) + "; seed " + schedule.seed());
+                + ", about " + eta.text() + " in total; seed " + schedule.seed());
         if (!plan.policy().isSliced()) {
             println("Method: " + SlicePlan.NONE.description()
                     + (experiment.get(NO_SLICES)
@@ -175,9 +176,9 @@ record PlanPrinter(RunContext context) implements RunListener {
         final Duration neededTime = schedule.estimatedDuration().multipliedBy(SequentialStop.LIMIT_FACTOR);
         final String bound;
         if (plan.hasGrowingTimeLimit() && limit.compareTo(neededTime) < 0) {
-            bound = "for up to about " + NumberFormats.estimate(neededTime) + " in total";
+            bound = "for up to about " + NumberFormats.estimate(neededTime) + " of rounds";
         } else if (limit.compareTo(schedule.estimatedDuration()) >= 0) {
-            bound = "for at most " + NumberFormats.estimate(limit) + " in total";
+            bound = "for at most " + NumberFormats.estimate(limit) + " of rounds";
         } else if (experiment.has(TIME_LIMIT)) {
             bound = "but the first " + schedule.rounds() + " rounds already exceed --time-limit";
         } else {
@@ -192,16 +193,10 @@ record PlanPrinter(RunContext context) implements RunListener {
 
     private void printOptions(final Experiment experiment, final Schedule schedule) {
         final int profiledForks = ProfileRunner.ROUNDS * schedule.rows().size();
-        final String profiling = "flame graphs from " + profiledForks + " extra forks, about "
-                + NumberFormats.estimate(schedule.forkTime().multipliedBy(profiledForks));
-        final String trials = "up to 2 trials per row afterwards, about "
-                + NumberFormats.estimate(
-                        schedule.forkTime().multipliedBy(2L * Math.max(Verdict.MIN_ROUNDS, schedule.rounds())))
-                + " each";
         final String options = Document.joinNonEmpty(
                 "; ",
-                experiment.get(FLAMEGRAPH) ? profiling : "",
-                experiment.get(WHY) ? trials : "",
+                experiment.get(FLAMEGRAPH) ? "flame graphs from " + profiledForks + " extra forks" : "",
+                experiment.get(WHY) ? "up to 2 trials per row afterwards" : "",
                 experiment.isDefault(METRIC) ? "" : "metrics " + String.join(", ", experiment.get(METRIC)),
                 experiment.has(THRESHOLD) ? "threshold " + THRESHOLD.format(experiment.get(THRESHOLD)) : "",
                 experiment.get(FAIL_ON_REGRESSION) ? "regression gate" : "",
@@ -295,7 +290,7 @@ record PlanPrinter(RunContext context) implements RunListener {
             println("Conformance tests: "
                     + (experiment.get(SKIP_TCK)
                             ? "skipped"
-                            : "only for your plug-ins and other library versions, once per build; not in the estimate"));
+                            : "only for your plug-ins and other library versions, once per build"));
         }
     }
 

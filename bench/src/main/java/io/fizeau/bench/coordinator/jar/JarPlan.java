@@ -36,7 +36,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
@@ -97,7 +96,8 @@ public final class JarPlan implements RowPlan {
                 part,
                 policy.rounds(),
                 experiment.get(SEED),
-                meanForkTime(fork -> fork),
+                forks.keySet().stream()
+                        .collect(Collectors.toMap(row -> row, row -> fork(row).estimatedTime())),
                 slicedRows,
                 slicedRows,
                 unslicedReasons);
@@ -126,9 +126,7 @@ public final class JarPlan implements RowPlan {
                     "The gate cannot pass without what is not compared. After '--', set it with -bm, -t or -p, or exclude it with -e.");
         }
         final Duration duration = schedule.estimatedDuration();
-        final Duration adaptiveDuration = meanForkTime(fork -> JarFork.of(
-                        fork.catalog(), fork.benchmark(), fork.benchmark().entry(), arguments.options(), true))
-                .multipliedBy(duration.dividedBy(schedule.forkTime()));
+        final Duration adaptiveDuration = schedule.estimatedDuration(row -> adaptiveTime(fork(row)));
         if (duration.compareTo(LONG_PLAN) > 0 && duration.dividedBy(adaptiveDuration) >= 2) {
             notes.add("--adaptive replaces the iterations of the annotations, and would take about "
                     + NumberFormats.estimate(adaptiveDuration) + '.');
@@ -218,12 +216,9 @@ public final class JarPlan implements RowPlan {
         return scenarios;
     }
 
-    private Duration meanForkTime(final UnaryOperator<JarFork> change) {
-        return forks.values().stream()
-                .map(change)
-                .map(JarFork::estimatedTime)
-                .reduce(Duration.ZERO, Duration::plus)
-                .dividedBy(forks.size());
+    private Duration adaptiveTime(final JarFork fork) {
+        return JarFork.of(fork.catalog(), fork.benchmark(), fork.benchmark().entry(), arguments.options(), true)
+                .estimatedTime();
     }
 
     @Override

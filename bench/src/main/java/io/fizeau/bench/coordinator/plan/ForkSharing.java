@@ -30,10 +30,5 @@ public final class ForkSharing {
         return List.copyOf(forks.values());
     }
 
-    /** Returns the rows that need no fork of their own. */
-    static List<PlannedRow> rowsWithoutFork(final List<PlannedRow> rows, final Function<PlannedRow, JmhArguments> jmh) {
-        return forks(rows, jmh).stream().flatMap(fork -> fork.stream().skip(1)).toList();
-    }
-
     private record ForkKey(String benchmark, Map<String, String> params) {}
 }

@@ -15,6 +15,7 @@ import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RunChecks;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,7 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
         final Schedule schedule = rows.schedule();
         return isSweep()
                 ? new Schedule(
-                        schedule.scenarios(), 0, schedule.seed(), schedule.forkTime(), Set.of(), Set.of(), Map.of())
+                        schedule.scenarios(), 0, schedule.seed(), schedule.forkTimes(), Set.of(), Set.of(), Map.of())
                 : schedule;
     }
 
@@ -81,6 +82,13 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
     public boolean hasGrowingTimeLimit() {
         return !experiment.has(TIME_LIMIT)
                 && (!experiment.declaredVariants().isEmpty() || checks.failOnRegression() || experiment.has(PRECISION));
+    }
+
+    /** Returns the time up to which the run adds rounds, given that of its first rounds; zero if the rounds are fixed. */
+    public Duration timeLimit(final Duration firstRounds) {
+        return policy.timeLimit()
+                .map(limit -> hasGrowingTimeLimit() ? SequentialStop.grownLimit(limit, firstRounds) : limit)
+                .orElse(Duration.ZERO);
     }
 
     /** Creates the stopping state for one execution; empty if the rounds are fixed. */

@@ -90,7 +90,7 @@ public record SuitePlan(
                         List.of(pair),
                         rounds,
                         schedule.seed(),
-                        schedule.forkTime(),
+                        Map.of(pair.get(0), schedule.forkTime(row), pair.get(1), schedule.forkTime(row)),
                         slicings.keySet(),
                         schedule.controlledRows().contains(row) ? slicings.keySet() : Set.of(),
                         Map.of()),

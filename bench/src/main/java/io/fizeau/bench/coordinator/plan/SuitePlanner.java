@@ -127,7 +127,7 @@ public final class SuitePlanner implements RowCatalog {
                 scenarios,
                 rows.stream().mapToInt(PlannedRow::rounds).max().orElseThrow(),
                 experiment.get(SEED),
-                meanForkTime(rows, jmh, slices, registry),
+                forkTimes(rows, jmh, slices, registry),
                 slices.slicedRows().keySet(),
                 slices.withManagedProcess(registry),
                 slices.exclusionReasons());
@@ -352,12 +352,12 @@ public final class SuitePlanner implements RowCatalog {
         return rows;
     }
 
-    private static Duration meanForkTime(
+    private static Map<PlannedRow, Duration> forkTimes(
             final List<PlannedRow> rows,
             final Function<PlannedRow, JmhArguments> jmh,
             final SlicePlan slices,
             final Function<PlannedRow, Transports> registry) {
-        Duration duration = Duration.ZERO;
+        final Map<PlannedRow, Duration> times = new HashMap<>();
         for (final PlannedRow row : rows) {
             final Slicing slicing = slices.slicedRows().get(row);
             final Duration forkTime = slicing == null
@@ -367,15 +367,17 @@ public final class SuitePlanner implements RowCatalog {
                     && SlicePlan.transport(row, registry)
                             .filter(ConfiguredTransport::hasFixedRequest)
                             .isPresent();
-            duration = duration.plus(forkTime.plus(FORK_OVERHEAD)
-                    .plus(warmsUpHttpClient ? HTTP_CLIENT_WARM_UP_ESTIMATE : Duration.ZERO)
-                    .multipliedBy(row.rounds()));
+            times.put(
+                    row,
+                    forkTime.plus(FORK_OVERHEAD)
+                            .plus(warmsUpHttpClient ? HTTP_CLIENT_WARM_UP_ESTIMATE : Duration.ZERO));
         }
-        for (final PlannedRow row : ForkSharing.rowsWithoutFork(rows, jmh)) {
-            duration = duration.minus(
-                    FORK_OVERHEAD.plus(unslicedOverhead(row, jmh.apply(row))).multipliedBy(row.rounds()));
+        for (final List<PlannedRow> shared : ForkSharing.forks(rows, jmh)) {
+            final Duration overhead = FORK_OVERHEAD.plus(unslicedOverhead(shared.get(0), jmh.apply(shared.get(0))));
+            final Duration saving = overhead.minus(overhead.dividedBy(shared.size()));
+            shared.forEach(row -> times.merge(row, saving, Duration::minus));
         }
-        return duration.dividedBy(rows.stream().mapToLong(PlannedRow::rounds).sum());
+        return times;
     }
 
     private static Duration unslicedOverhead(final PlannedRow row, final JmhArguments jmh) {

@@ -1,67 +1,192 @@
 package io.fizeau.bench.coordinator.progress;
 
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.results.document.NumberFormats;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * An estimator of the remaining run time. It starts with the planned fork duration, and adapts to the measured fork
- * durations. Not thread-safe.
+ * The remaining time of a whole command. A fork is expected to take as long as the last one of its row. Until a row has run,
+ * its planned time is scaled by the ratio of measured to planned time of the other rows. Not thread-safe.
  */
-final class EtaEstimator {
+public final class EtaEstimator {
+    private final Schedule schedule;
+    private final UnaryOperator<Duration> timeLimit;
+    private final ExtraWork extra;
     private final LongSupplier clockNs;
-    private int totalForks;
-    private final long plannedForkNs;
-    private int finishedForks;
-    private long elapsedNs;
-    private long forkStartNs;
-    private boolean isForkRunning;
-    private int runningForks;
+    private final Map<PlannedRow, Duration> measuredTimes = new HashMap<>();
+    private final Map<PlannedRow, Integer> remainingForks = new HashMap<>();
+    private final Map<PlannedRow, Integer> remainingControls = new HashMap<>();
+    private final Map<PlannedRow, Integer> remainingProfiles = new HashMap<>();
 
-    EtaEstimator(final Schedule schedule, final LongSupplier clockNs) {
+    // Set by forTrial.
+    private Duration laterTrials = Duration.ZERO;
+    private Duration optionalTrials = Duration.ZERO;
+
+    // Written by the events.
+    private Duration checkTime;
+    private double hostFactor = 1;
+    private List<PlannedRow> runningRows = List.of();
+    private long startNs;
+    private Duration elapsed = Duration.ZERO;
+    private Duration firstRoundsTime = Duration.ZERO;
+    private int finishedRounds;
+    private int rounds;
+
+    /**
+     * Creates the estimate of a run that has not started.
+     *
+     * @param timeLimit maps the time of the scheduled rounds to the time up to which the run adds rounds, or to zero.
+     * @param clockNs a monotonic clock in nanoseconds.
+     */
+    public EtaEstimator(
+            final Schedule schedule,
+            final UnaryOperator<Duration> timeLimit,
+            final ExtraWork extra,
+            final LongSupplier clockNs) {
+        this.schedule = schedule;
+        this.timeLimit = timeLimit;
+        this.extra = extra;
         this.clockNs = clockNs;
-        this.totalForks = schedule.forkCount();
-        this.plannedForkNs = schedule.forkTime().toNanos();
+        this.checkTime = extra.checkTime();
+        this.rounds = schedule.rounds();
+        for (final PlannedRow row : schedule.rows()) {
+            remainingForks.put(row, schedule.forkCount(row, 0, rounds));
+            remainingProfiles.put(row, extra.profiledForks());
+        }
+        schedule.controlledRows().forEach(row -> remainingControls.put(row, Schedule.CONTROL_FORKS));
     }
 
-    void onForkStart() {
-        onGroupStart(1);
+    /**
+     * Returns the estimate during a trial of this finished run, which includes the later trials.
+     *
+     * @param queue the row of this trial, and of each that may follow. Only the first trial of a row is certain.
+     */
+    public EtaEstimator forTrial(final Schedule trial, final List<PlannedRow> queue) {
+        final EtaEstimator eta = new EtaEstimator(trial, any -> Duration.ZERO, ExtraWork.NONE, clockNs);
+        trial.rows().forEach(row -> eta.measuredTimes.put(row, forkTime(queue.get(0))));
+        eta.laterTrials = trialTime(queue.stream().distinct().skip(1));
+        eta.optionalTrials = trialTime(queue.stream().skip(1)).minus(eta.laterTrials);
+        return eta;
     }
 
-    void onGroupStart(final int forkCount) {
-        runningForks = forkCount;
-        forkStartNs = clockNs.getAsLong();
-        isForkRunning = true;
+    /** Returns the remaining time, as a range if the results decide about further rounds or trials. */
+    public String text() {
+        final String min = NumberFormats.estimate(minRemaining());
+        final String max = NumberFormats.estimate(maxRemaining());
+        return min.equals(max) ? min : min + " to " + max;
     }
 
-    void onForkEnd() {
-        // The duration of a whole slice group is added when its first fork ends.
-        elapsedNs += isForkRunning ? clockNs.getAsLong() - forkStartNs : 0;
-        finishedForks++;
-        isForkRunning = false;
+    /** Returns the time of the work that is planned now. */
+    public Duration minRemaining() {
+        return plannedRoundsTime().plus(otherTime());
     }
 
-    void updateTotalForks(final int newTotalForks) {
-        totalForks = newTotalForks;
+    /** Returns the time if the rounds go on until the time limit, and all trials are needed. */
+    Duration maxRemaining() {
+        final Duration roundsTime =
+                finishedRounds == rounds ? Duration.ZERO : Collections.max(List.of(plannedRoundsTime(), timeToLimit()));
+        return roundsTime
+                .plus(otherTime())
+                .plus(optionalTrials)
+                .plus(trialTime(schedule.rows().stream()).multipliedBy(extra.maxTrials()));
     }
 
-    long elapsedNs() {
-        return elapsedNs;
+    /** Returns the prefix of a line of progress. */
+    String status() {
+        return "[" + (finishedRounds < rounds ? "round " + (finishedRounds + 1) + '/' + rounds + ", " : "") + text()
+                + " left] ";
     }
 
-    int finishedForks() {
-        return finishedForks;
+    void onForksStart(final List<PlannedRow> rows) {
+        onIdle();
+        checkTime = Duration.ZERO;
+        runningRows = List.copyOf(rows);
+        startNs = clockNs.getAsLong();
     }
 
-    int totalForks() {
-        return totalForks;
+    void onForkEnd(final PlannedRow row, final Duration time) {
+        // The clock would charge a shared fork to the first of its rows.
+        if (runningRows.size() == 1) {
+            addTime(time);
+        }
+        remainingForks.computeIfPresent(row, (any, count) -> Math.max(0, count - 1));
+        remainingControls.remove(row);
     }
 
-    Duration remaining() {
-        // The planned duration counts as one extra sample, so that an atypical first fork does not dominate.
-        final long meanForkNs = (elapsedNs + plannedForkNs) / (finishedForks + 1);
-        final long runningNs =
-                isForkRunning ? Math.min(meanForkNs * runningForks, clockNs.getAsLong() - forkStartNs) : 0;
-        return Duration.ofNanos(Math.max(0, meanForkNs * (totalForks - finishedForks) - runningNs));
+    /** Ends the time of the forks that started last. */
+    void onIdle() {
+        if (!runningRows.isEmpty()) {
+            addTime(Duration.ofNanos(clockNs.getAsLong() - startNs));
+        }
+    }
+
+    private void addTime(final Duration time) {
+        elapsed = elapsed.plus(time);
+        for (final PlannedRow row : runningRows) {
+            measuredTimes.put(row, time.dividedBy(runningRows.size()));
+            if (finishedRounds == rounds) {
+                remainingProfiles.computeIfPresent(row, (any, count) -> Math.max(0, count - 1));
+            }
+            remainingControls.computeIfPresent(row, (any, count) -> Math.max(0, count - 1));
+        }
+        runningRows = List.of();
+        hostFactor = (double) sum(measuredTimes.values().stream()).toMillis()
+                / Math.max(
+                        1,
+                        sum(measuredTimes.keySet().stream().map(schedule::forkTime))
+                                .toMillis());
+    }
+
+    void onRoundEnd(final int newRounds, final Map<PlannedRow, Integer> forks) {
+        finishedRounds++;
+        rounds = newRounds;
+        remainingForks.clear();
+        remainingForks.putAll(forks);
+        if (finishedRounds == schedule.rounds()) {
+            firstRoundsTime = elapsed;
+        }
+    }
+
+    /** The scheduled rounds always run, and later ones only within the time limit. */
+    private Duration plannedRoundsTime() {
+        final Duration time = timeOf(remainingForks).plus(timeOf(remainingControls));
+        return finishedRounds < schedule.rounds() ? time : Collections.min(List.of(time, timeToLimit()));
+    }
+
+    private Duration timeToLimit() {
+        final Duration firstRounds =
+                finishedRounds < schedule.rounds() ? elapsed.plus(plannedRoundsTime()) : firstRoundsTime;
+        return Collections.max(
+                List.of(Duration.ZERO, timeLimit.apply(firstRounds).minus(elapsed)));
+    }
+
+    private Duration otherTime() {
+        return checkTime.plus(timeOf(remainingProfiles)).plus(laterTrials);
+    }
+
+    private Duration trialTime(final Stream<PlannedRow> rows) {
+        return sum(rows.map(this::forkTime)).multipliedBy(extra.trialForks());
+    }
+
+    private Duration timeOf(final Map<PlannedRow, Integer> forks) {
+        return sum(forks.entrySet().stream().map(row -> forkTime(row.getKey()).multipliedBy(row.getValue())));
+    }
+
+    private Duration forkTime(final PlannedRow row) {
+        return measuredTimes.getOrDefault(
+                row,
+                Duration.ofMillis(Math.round(hostFactor * schedule.forkTime(row).toMillis())));
+    }
+
+    private static Duration sum(final Stream<Duration> times) {
+        return times.reduce(Duration.ZERO, Duration::plus);
     }
 }

@@ -2,15 +2,18 @@ package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
-import io.fizeau.bench.engine.Schedule;
-import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.table.ProvisionalText;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
-/** Append-only progress output for logs and pipes: one line per fork. Used by one thread. */
+/** Append-only progress output for logs and pipes: one line per scenario and round. Used by one thread. */
 public final class PlainProgress implements ProgressListener {
     private static final long DETAIL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -18,9 +21,7 @@ public final class PlainProgress implements ProgressListener {
     private final LongSupplier clockNs;
 
     private final EtaEstimator eta;
-    private int rounds;
-    private int round;
-    private boolean isLineOpen;
+    private int printedForks;
     private long lastDetailNs;
 
     /**
@@ -28,12 +29,10 @@ public final class PlainProgress implements ProgressListener {
      *
      * @param clockNs a monotonic clock in nanoseconds.
      */
-    public PlainProgress(final PrintStream out, final Schedule schedule, final LongSupplier clockNs) {
+    public PlainProgress(final PrintStream out, final EtaEstimator eta, final LongSupplier clockNs) {
         this.out = out;
         this.clockNs = clockNs;
-
-        this.eta = new EtaEstimator(schedule, clockNs);
-        this.rounds = schedule.rounds();
+        this.eta = eta;
     }
 
     @Override
@@ -55,51 +54,37 @@ public final class PlainProgress implements ProgressListener {
     }
 
     @Override
-    public void onForkStart(final int index, final int round, final PlannedRow row) {
-        this.round = round;
-        openLine(row);
-        eta.onForkStart();
+    public void onForksStart(final List<PlannedRow> rows) {
+        eta.onForksStart(rows);
     }
 
     @Override
-    public void onGroupStart(final int round, final List<PlannedRow> rows) {
-        this.round = round;
-        out.println(prefix() + ProgressListener.groupName(rows) + " ...");
-        eta.onGroupStart(rows.size());
-    }
-
-    private String prefix() {
-        return "[" + (eta.finishedForks() + 1) + '/' + eta.totalForks() + ", round " + (round + 1) + '/' + rounds + ", "
-                + NumberFormats.estimate(eta.remaining()) + " left] ";
-    }
-
-    private void openLine(final PlannedRow row) {
-        out.print(prefix() + row + " ... ");
-        isLineOpen = true;
-    }
-
-    private void closeLine(final PlannedRow row, final String result) {
-        out.println(isLineOpen ? result : "  " + row + ": " + result);
-        isLineOpen = false;
-        eta.onForkEnd();
+    public void onControlStart(final PlannedRow row) {
+        eta.onForksStart(List.of(row));
     }
 
     @Override
-    public void onResult(final PlannedRow row, final MetricValue value) {
-
-        closeLine(row, value.text() + " (" + value.metric().label() + ')');
+    public void onProfileStart(final PlannedRow row, final String description) {
+        eta.onForksStart(List.of(row));
+        onStep(eta.status() + description);
     }
 
     @Override
-    public void onFailure(final PlannedRow row, final String reason) {
-
-        closeLine(row, "FAILED: " + reason);
+    public void onForkEnd(final PlannedRow row, final Duration time, final Supplier<Optional<Run>> results) {
+        eta.onForkEnd(row, time);
     }
 
     @Override
-    public void onEstimates(final List<String> estimates, final int rounds, final int totalForks) {
-        this.rounds = rounds;
-        eta.updateTotalForks(totalForks);
-        estimates.forEach(out::println);
+    public void onScenarioEnd(final Supplier<Optional<Run>> results) {
+        eta.onIdle();
+        results.get().ifPresent(run -> {
+            ProvisionalText.scenarioLines(run, printedForks).forEach(line -> out.println(eta.status() + line));
+            printedForks = run.manifest().forks().size();
+        });
+    }
+
+    @Override
+    public void onRoundEnd(final int rounds, final Map<PlannedRow, Integer> remainingForks) {
+        eta.onRoundEnd(rounds, remainingForks);
     }
 }

@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.common.settings.Terminal;
-import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 
 /**
@@ -38,16 +37,6 @@ public final class SweepProgress implements ProgressListener {
     public void onMessage(final String line) {
         clearDetail();
         terminal.out().println(line);
-    }
-
-    @Override
-    public void onForkStart(final int index, final int round, final PlannedRow row) {
-        onDetail(row.toString());
-    }
-
-    @Override
-    public void onFailure(final PlannedRow row, final String reason) {
-        onMessage(row + " FAILED: " + reason);
     }
 
     @Override

@@ -18,6 +18,8 @@ import io.fizeau.bench.coordinator.plan.HostCapabilities;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.Planner;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.progress.EtaEstimator;
+import io.fizeau.bench.coordinator.progress.ExtraWork;
 import io.fizeau.bench.coordinator.progress.ProgressListeners;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
@@ -45,7 +47,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -89,7 +90,7 @@ public final class Pipeline {
             final Plan plan = Planner.plan(source.experiment(), source.catalog(), host);
             final List<PreparedVariant> variants = source.prepare(plan);
             if (context.isDryRun()) {
-                return printPlan(plan, variants);
+                return printPlan(plan, source, variants);
             }
             if (experiment.isRemote()) {
                 return dispatch(plan, source, variants);
@@ -100,20 +101,38 @@ public final class Pipeline {
 
             return context.withLock(() -> {
                 try (GracefulShutdown shutdown = new GracefulShutdown()) {
+                    final EtaEstimator eta = estimate(plan, source);
                     final Optional<MeasuredRun> measured = measure(
-                            plan, source, context.outputDirectory(), () -> listener.onStart(plan, variants), shutdown);
+                            plan,
+                            source,
+                            context.outputDirectory(),
+                            () -> listener.onStart(plan, variants, eta),
+                            shutdown);
                     if (measured.isEmpty()) {
                         return ExitStatus.INTERRUPTED;
                     }
                     final RunFolder folder = measured.get().folder();
                     RunOutcome outcome = measured.get().outcome();
-                    if (experiment.get(WHY) && outcome.isComplete() && !tryRemedies(plan, source, folder, shutdown)) {
+                    if (experiment.get(WHY)
+                            && outcome.isComplete()
+                            && !tryRemedies(plan, source, folder, eta, shutdown)) {
                         outcome = new RunOutcome(false, "", outcome.failedForks());
                     }
-                    return RunReports.report(context.out(), folder.path(), outcome);
+                    return RunReports.report(context.out(), folder, outcome);
                 }
             });
         }
+    }
+
+    private static EtaEstimator estimate(final Plan plan, final BenchmarkSource source) {
+        final ExtraWork extra = new ExtraWork(
+                source.checkTime(),
+                plan.experiment().get(FLAMEGRAPH) ? ProfileRunner.ROUNDS : 0,
+                plan.experiment().get(WHY)
+                        ? 2 * RemedyTrials.rounds(plan.schedule().rounds())
+                        : 0,
+                Remedy.MAX_TRIALS);
+        return new EtaEstimator(plan.schedule(), plan::timeLimit, extra, System::nanoTime);
     }
 
     /** Measures a prepared plan into a new folder; empty if it is interrupted before its first fork. */
@@ -149,18 +168,23 @@ public final class Pipeline {
 
     /** Runs the trials of {@code --why}, and returns whether all of them are complete. */
     private boolean tryRemedies(
-            final Plan plan, final BenchmarkSource source, final RunFolder folder, final GracefulShutdown shutdown) {
-        final BiFunction<Plan, String, Optional<Path>> runTrial = (trial, title) -> {
+            final Plan plan,
+            final BenchmarkSource source,
+            final RunFolder folder,
+            final EtaEstimator eta,
+            final GracefulShutdown shutdown) {
+        final TrialRunner runTrial = (trial, title, queue) -> {
             context.out().println("Trial: " + title);
             source.prepare(trial);
             return measure(
                             trial,
                             source,
                             folder.path().resolve(RemedyTrials.DIRECTORY),
-                            () -> ProgressListeners.create(context.settings().terminal(), trial.schedule()),
+                            () -> ProgressListeners.create(
+                                    context.settings().terminal(), eta.forTrial(trial.schedule(), queue)),
                             shutdown)
                     .filter(run -> run.outcome().isComplete())
-                    .map(run -> run.folder().path());
+                    .map(MeasuredRun::folder);
         };
         return new RemedyTrials(plan, (SuitePlan) plan.rows(), folder, runTrial).run();
     }
@@ -171,8 +195,8 @@ public final class Pipeline {
                 seeded.jar().isPresent() ? new JarSource(seeded, context) : new SuiteSource(seeded, host, context));
     }
 
-    private int printPlan(final Plan plan, final List<PreparedVariant> variants) {
-        listener.onPlan(plan, variants);
+    private int printPlan(final Plan plan, final BenchmarkSource source, final List<PreparedVariant> variants) {
+        listener.onPlan(plan, variants, estimate(plan, source));
         if (plan.experiment().has(SLURM)) {
             context.out().print(slurmJob(plan.experiment()).script());
         }
@@ -186,7 +210,7 @@ public final class Pipeline {
         if (!experiment.has(SLURM)) {
             return source.runOnHosts(plan, storedYaml);
         }
-        listener.onPlan(plan, variants);
+        listener.onPlan(plan, variants, estimate(plan, source));
         slurmJob(experiment).submit(storedYaml, ExperimentYaml.write(experiment.dispatched()), context.out());
         return ExitStatus.OK;
     }

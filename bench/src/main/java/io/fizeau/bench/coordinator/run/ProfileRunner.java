@@ -61,7 +61,8 @@ public final class ProfileRunner {
                     if (failedRows.contains(row) || shutdown.isRequested()) {
                         continue;
                     }
-                    progress.onStep("profiling " + startedCount + '/' + ROUNDS * order.size() + ": " + row);
+                    progress.onProfileStart(
+                            row, "profiling " + startedCount + '/' + ROUNDS * order.size() + ": " + row);
                     try {
                         files.write(row, profileWithOneRetry(row, round, progress, shutdown));
                     } catch (final TransportException e) {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param params the parameters of the row that it replaces.
  */
 record Remedy(String text, Map<String, String> params) {
-    private static final int MAX_TRIALS = 2;
+    static final int MAX_TRIALS = 2;
 
     /** The large step shows the next bottleneck. The small one follows if that overshoots, as a window that overflows a queue does. */
     private static final List<Integer> FACTORS = List.of(8, 2);

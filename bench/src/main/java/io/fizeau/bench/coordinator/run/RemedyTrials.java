@@ -21,18 +21,16 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
-import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.TrialOutcome;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** The trials of {@code --why}. Each is an ordinary run of two rows, in a subfolder of the run that it explains. Not thread-safe. */
 final class RemedyTrials {
@@ -45,19 +43,11 @@ final class RemedyTrials {
     private final Plan plan;
     private final SuitePlan rows;
     private final RunFolder folder;
-    private final BiFunction<Plan, String, Optional<Path>> pipeline;
+    private final TrialRunner pipeline;
     private final List<RemedyTrial> trials = new ArrayList<>();
 
-    /**
-     * Prepares the trials of a complete run.
-     *
-     * @param pipeline measures a plan under a title, and returns its folder; empty if it was interrupted.
-     */
-    RemedyTrials(
-            final Plan plan,
-            final SuitePlan rows,
-            final RunFolder folder,
-            final BiFunction<Plan, String, Optional<Path>> pipeline) {
+    /** Prepares the trials of a complete run. */
+    RemedyTrials(final Plan plan, final SuitePlan rows, final RunFolder folder, final TrialRunner pipeline) {
         this.plan = plan;
         this.rows = rows;
         this.folder = folder;
@@ -67,24 +57,28 @@ final class RemedyTrials {
     /** Tries the remedies of each row until one helps, and stores each result at once. Returns false if it was interrupted. */
     boolean run() {
         folder.writeTrials(trials);
-        final Run run = RunReader.read(folder.path());
+        final Run run = folder.reader().readResult();
+        final List<PlannedRow> queue = new ArrayList<>();
+        rows.rows()
+                .forEach(row ->
+                        queue.addAll(Collections.nCopies(remedies(run, row).size(), row)));
         for (final PlannedRow planned : rows.rows()) {
             final RowKey key = new RowKey(planned.benchmark(), planned.params());
-            final Optional<Row> row = run.row(key);
-            final Bottleneck bottleneck =
-                    row.flatMap(Diagnosis::of).map(Diagnosis::bottleneck).orElse(Bottleneck.UNKNOWN);
-            final List<Remedy> remedies = row.map(stored -> Remedy.of(stored, bottleneck, rows.transport(planned)))
-                    .orElse(List.of());
-            for (final Remedy remedy : remedies) {
-                final Optional<Path> measured = pipeline.apply(
-                        plan(planned, remedy), run.transportName(key.transport()) + " with " + remedy.text());
+            for (final Remedy remedy : remedies(run, planned)) {
+                final Optional<RunFolder> measured = pipeline.run(
+                        plan(planned, remedy),
+                        run.transportName(key.transport()) + " with " + remedy.text(),
+                        List.copyOf(queue));
+                queue.remove(planned);
                 if (measured.isEmpty()) {
                     return false;
                 }
-                final RemedyTrial trial = summarize(key, bottleneck, remedy, measured.get());
+                final RemedyTrial trial =
+                        summarize(key, bottleneck(run.row(key).orElseThrow()), remedy, measured.get());
                 trials.add(trial);
                 folder.writeTrials(trials);
                 if (trial.outcome() == TrialOutcome.GAIN) {
+                    queue.removeIf(planned::equals);
                     break;
                 }
             }
@@ -92,8 +86,23 @@ final class RemedyTrials {
         return true;
     }
 
+    private List<Remedy> remedies(final Run run, final PlannedRow planned) {
+        return run.row(new RowKey(planned.benchmark(), planned.params()))
+                .map(row -> Remedy.of(row, bottleneck(row), rows.transport(planned)))
+                .orElse(List.of());
+    }
+
+    private static Bottleneck bottleneck(final Row row) {
+        return Diagnosis.of(row).map(Diagnosis::bottleneck).orElse(Bottleneck.UNKNOWN);
+    }
+
+    /** Returns the rounds of a trial, given those of its row. */
+    static int rounds(final int rowRounds) {
+        return Math.max(Verdict.MIN_ROUNDS, rowRounds);
+    }
+
     private Plan plan(final PlannedRow row, final Remedy remedy) {
-        final int rounds = Math.max(Verdict.MIN_ROUNDS, row.rounds());
+        final int rounds = rounds(row.rounds());
         return new Plan(
                 plan.experiment().without(FLAMEGRAPH, PCAP).with(LABEL, "trial"),
                 plan.host(),
@@ -103,8 +112,8 @@ final class RemedyTrials {
     }
 
     private RemedyTrial summarize(
-            final RowKey key, final Bottleneck bottleneck, final Remedy remedy, final Path trialFolder) {
-        final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(trialFolder));
+            final RowKey key, final Bottleneck bottleneck, final Remedy remedy, final RunFolder trialFolder) {
+        final RunEvaluation evaluation = RunEvaluation.of(trialFolder.reader().readResult());
         final Scenario scenario = evaluation.scenario(key);
         final ScenarioMember changed = scenario.members().stream()
                 .filter(member -> !member.key().equals(key))
@@ -151,7 +160,7 @@ final class RemedyTrials {
                 outcome == TrialOutcome.GAIN && next != Bottleneck.UNKNOWN
                         ? text + (next == bottleneck ? ", still" : ", then") + " limited by " + next.label()
                         : text,
-                folder.path().relativize(trialFolder).toString());
+                folder.path().relativize(trialFolder.path()).toString());
     }
 
     /** A small gain confirms a diagnosis only if it ends at the next bottleneck. */

@@ -6,6 +6,7 @@ import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.run.RemedyTrial;
+import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -53,12 +54,14 @@ public final class RunFolder {
 
     private final Path path;
     private final Redaction redaction;
+    private final RunReader reader;
     private final Map<Object, String> mergedJsonByRow = new LinkedHashMap<>();
     private int remoteManifestCount;
 
     private RunFolder(final Path path, final Redaction redaction) {
         this.path = path;
         this.redaction = redaction;
+        this.reader = new RunReader(path);
     }
 
     /** Returns the directory name of a run. */
@@ -157,6 +160,11 @@ public final class RunFolder {
     /** Returns the directory. */
     public Path path() {
         return path;
+    }
+
+    /** Returns the reader that the progress, the stopping rule and the report share, so that each fork is parsed once. */
+    public RunReader reader() {
+        return reader;
     }
 
     /** Returns the file to which JMH's output is appended. */

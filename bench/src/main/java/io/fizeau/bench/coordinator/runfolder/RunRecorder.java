@@ -7,10 +7,9 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.RunWriter;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.suite.Suites;
-import io.fizeau.results.RunResults;
-import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -110,13 +109,12 @@ public final class RunRecorder implements RunWriter {
     }
 
     @Override
-    public RunEvaluation evaluateInterim() {
-        return RunResults.evaluateInterim(folder.path());
-    }
-
-    @Override
-    public Optional<MetricValue> lastForkValue() {
-        return RunResults.lastForkValue(folder.path());
+    public Optional<Run> read() {
+        try {
+            return Optional.of(folder.reader().readAllForks());
+        } catch (final ResultsException e) {
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -213,6 +211,7 @@ public final class RunRecorder implements RunWriter {
     @Override
     public void onRoundEnd() {
         finishedRounds++;
+        tryWrite(this::writeInterimManifest);
     }
 
     @Override

@@ -30,10 +30,11 @@ public final class RunReports {
     }
 
     /** Prints the results, writes the report, and returns the exit status. */
-    public static int report(final PrintStream out, final Path folder, final RunOutcome outcome) {
+    public static int report(final PrintStream out, final RunFolder runFolder, final RunOutcome outcome) {
+        final Path folder = runFolder.path();
         Optional<RunResults> results = Optional.empty();
         try {
-            final RunResults runResults = RunResults.read(folder);
+            final RunResults runResults = RunResults.of(runFolder.reader().readResult());
             out.print(runResults.summaryText());
             results = Optional.of(runResults);
         } catch (final ResultsException e) {
@@ -46,6 +47,9 @@ public final class RunReports {
             out.println("Packet captures: " + folder.resolve(RunFolder.CAPTURE_DIRECTORY));
         }
         if (!outcome.isComplete()) {
+            // Prints why the gate has not passed.
+            results.filter(runResults -> !runResults.isComplete())
+                    .ifPresent(runResults -> runResults.exitStatus(out::println));
             return outcome.writeError().isEmpty() ? ExitStatus.INTERRUPTED : ExitStatus.IO_ERROR;
         }
         results.ifPresent(runResults -> write(runResults, out));

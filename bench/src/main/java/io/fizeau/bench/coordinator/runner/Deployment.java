@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -73,9 +74,7 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
             final ProgressListener progress,
             final GracefulShutdown shutdown) {
         final Transports registry = registry(launch);
-        final boolean hasOtherLibraries = !launch.swap().libraries().isEmpty();
-        final TckCache tckCache =
-                new TckCache(cacheDirectory, registry, hasOtherLibraries ? launch.codeHash() : build.jarSha256());
+        final TckCache tckCache = tckCache(build, cacheDirectory);
         final TckResults tckResults =
                 variant.build().isEmpty() && launch.plugins().equals(PluginLoader.currentPropertyValue())
                         ? new TckResults(tckCache, progress, shutdown)
@@ -88,12 +87,37 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
                     registry,
                     transport,
                     metadata,
-                    TckResults.isRequired(transport, pluginNames, hasOtherLibraries)
+                    TckResults.isRequired(transport, pluginNames, hasOtherLibraries())
                             ? tck.apply(transport)
                             : TckEntry.NOT_APPLICABLE,
                     pluginNames));
         });
         return entries;
+    }
+
+    /** Returns how often {@link #transportEntries} will run the TCK. Reads the build only if a transport requires it. */
+    long pendingTckCount(final Supplier<BuildInfo> build, final Path cacheDirectory, final Set<String> pluginNames) {
+        final List<ConfiguredTransport> required = transportMetadata.keySet().stream()
+                .map(registry(launch)::resolve)
+                .filter(transport -> TckResults.isRequired(transport, pluginNames, hasOtherLibraries()))
+                .toList();
+        if (required.isEmpty()) {
+            return 0;
+        }
+        final TckCache cache = tckCache(build.get(), cacheDirectory);
+        return required.stream()
+                .map(TckResults::checkedSpec)
+                .distinct()
+                .filter(spec -> cache.find(spec).isEmpty())
+                .count();
+    }
+
+    private TckCache tckCache(final BuildInfo build, final Path directory) {
+        return new TckCache(directory, registry(launch), hasOtherLibraries() ? launch.codeHash() : build.jarSha256());
+    }
+
+    private boolean hasOtherLibraries() {
+        return !launch.swap().libraries().isEmpty();
     }
 
     private TckEntry runTck(final String spec, final Consumer<String> onTest) {

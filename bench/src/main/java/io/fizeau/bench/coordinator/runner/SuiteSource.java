@@ -13,6 +13,7 @@ import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
@@ -29,6 +30,7 @@ import io.fizeau.bench.coordinator.plan.PlannedWorkload;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.SuitePlanner;
+import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.ForkJvm;
 import io.fizeau.bench.coordinator.source.BenchmarkSource;
 import io.fizeau.bench.coordinator.source.MavenArtifacts;
@@ -39,6 +41,7 @@ import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.core.registry.ConfiguredTransport;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,6 +125,23 @@ public final class SuiteSource implements BenchmarkSource {
         return plan.experiment().variants().stream()
                 .map(variant -> describe(variant, rows))
                 .toList();
+    }
+
+    @Override
+    public Duration checkTime() {
+        if (experiment().get(ExperimentKeys.SKIP_TCK)) {
+            return Duration.ZERO;
+        }
+        long count = 0;
+        for (final Deployment deployment : deployments.values()) {
+            count += deployment.pendingTckCount(
+                    () -> variants.buildInfo(
+                            deployment.variant(),
+                            BuildInfo.read(context.settings().home())),
+                    context.settings().cacheDirectory().resolve("tck"),
+                    variants.userPluginNames(deployment.variant()));
+        }
+        return TckResults.TIME_ESTIMATE.multipliedBy(count);
     }
 
     /** Deploys the variants on this host, except those whose git revision is not built yet. */

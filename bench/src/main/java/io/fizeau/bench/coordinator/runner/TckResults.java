@@ -10,6 +10,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.tck.TckReport;
 import io.fizeau.core.tck.TckRunner;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -24,6 +25,9 @@ import java.util.function.Consumer;
  * @param executor runs the TCK.
  */
 public record TckResults(TckCache cache, ProgressListener progress, GracefulShutdown shutdown, TckExecutor executor) {
+    /** The typical duration of the TCK for one transport. */
+    static final Duration TIME_ESTIMATE = Duration.ofSeconds(25);
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Creates an instance that runs the TCK of this build in this process. */
@@ -81,7 +85,7 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
     }
 
     /** Returns the spec that the TCK checks. The history of each fork checks a consensus protocol instead. */
-    private static String checkedSpec(final ConfiguredTransport transport) {
+    static String checkedSpec(final ConfiguredTransport transport) {
         return ConfiguredCluster.transportOf(transport).spec().text();
     }
 

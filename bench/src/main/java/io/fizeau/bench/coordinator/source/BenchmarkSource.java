@@ -6,6 +6,7 @@ import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
 import io.fizeau.core.error.TransportException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -31,6 +32,11 @@ public interface BenchmarkSource extends AutoCloseable {
      * @return one element for each variant.
      */
     List<PreparedVariant> prepare(Plan plan);
+
+    /** Returns the estimated time of the conformance tests that the prepared plan needs on this host. */
+    default Duration checkTime() {
+        return Duration.ZERO;
+    }
 
     /** Returns the experiment that repeats a plan later and from any directory: with commit hashes and absolute paths. */
     Experiment repeatable(Plan plan);

@@ -74,7 +74,8 @@ public record SweepPlan(
                 .map(scenario -> scenario.stream().filter(unfinished::contains).toList())
                 .filter(scenario -> !scenario.isEmpty())
                 .toList();
-        final Schedule remaining = new Schedule(scenarios, 1, all.seed(), all.forkTime(), Set.of(), Set.of(), Map.of());
+        final Schedule remaining =
+                new Schedule(scenarios, 1, all.seed(), all.forkTimes(), Set.of(), Set.of(), Map.of());
         return remaining.executionOrder(round).stream().flatMap(List::stream).toList();
     }
 

@@ -210,8 +210,9 @@ public final class SweepRunner {
     private Duration estimateRemainingTime() {
         final int remainingSteps =
                 rowSweeps.values().stream().mapToInt(RowSweep::remainingSteps).sum();
-        final long plannedNs = SweepPlan.stepDuration(plan.stepTime()).toNanos();
-        return Duration.ofNanos((elapsedNs + plannedNs) / (stepCount + 1) * remainingSteps);
+        final Duration step =
+                stepCount == 0 ? SweepPlan.stepDuration(plan.stepTime()) : Duration.ofNanos(elapsedNs / stepCount);
+        return step.multipliedBy(remainingSteps);
     }
 
     private SweepEntry toManifestEntry() {

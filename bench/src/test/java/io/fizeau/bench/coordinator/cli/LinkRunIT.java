@@ -91,11 +91,21 @@ class LinkRunIT {
                 "20s")) {
             fizeau.whileRunning()
                     .until(() -> fizeau.handle().descendants().count() >= 4
-                            && fizeau.err().contains("[1/"));
+                            && fizeau.handle().descendants().anyMatch(LinkRunIT::isFork));
             final List<ProcessHandle> descendants =
                     fizeau.handle().descendants().toList();
             fizeau.signal("KILL");
             FizeauProcess.assertExited(descendants);
+        }
+    }
+
+    private static boolean isFork(ProcessHandle process) {
+        try {
+            // ProcessHandle.Info truncates a command line with a long class path.
+            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"))
+                    .contains("ForkedMain");
+        } catch (IOException hasExited) {
+            return false;
         }
     }
 

@@ -51,7 +51,7 @@ class RunCommandIT {
             assertThat(json("jmh.json"))
                     .hasSize(2)
                     .allSatisfy(row -> assertThat(row.get("forks").asInt()).isEqualTo(2));
-            assertThat(fizeau.err()).contains("left] plugged sampled");
+            assertThat(fizeau.err()).containsPattern("left] .*sampled.* so far: .*plugged ");
             assertThat(fizeau.out()).contains("./fizeau show ").doesNotContain("left]");
 
             Path report = runFolder().resolve("report.html");
@@ -127,7 +127,7 @@ class RunCommandIT {
             throws IOException, InterruptedException {
         try (FizeauProcess fizeau = run("TinyBenchmark.sampled", 500)) {
             fizeau.whileRunning()
-                    .until(() -> fizeau.err().contains("[3/")
+                    .until(() -> fizeau.err().contains("[round 2/")
                             && fizeau.handle().descendants().count() > 0);
             List<ProcessHandle> children = fizeau.handle().descendants().toList();
 
@@ -140,7 +140,7 @@ class RunCommandIT {
             assertThat(manifest.get("incompleteReason").asText()).startsWith("interrupted after");
             assertThat(count(manifest, "OK")).isGreaterThanOrEqualTo(2);
             assertThat(json("jmh.json").get(0).get("forks").asInt()).isEqualTo(count(manifest, "OK"));
-            assertThat(fizeau.out()).contains("INCOMPLETE");
+            assertThat(fizeau.out()).contains("INCOMPLETE").doesNotContain("forks missing", "forks failed");
         }
     }
 

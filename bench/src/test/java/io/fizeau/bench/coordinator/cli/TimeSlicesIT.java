@@ -67,7 +67,7 @@ class TimeSlicesIT {
     @Tag("alone") // needs slices, which the load of other tests can disable
     void shouldLeaveNoProcessAndKeepFinishedRounds(String signal) throws Exception {
         try (FizeauProcess fizeau = start("200ms", PAIR, "--suites=roundtrip", "--rounds=50")) {
-            fizeau.whileRunning().until(() -> fizeau.err().contains("round 2/50"));
+            fizeau.whileRunning().until(() -> fizeau.err().contains("round 1/50"));
             List<ProcessHandle> processes = awaitStoppedFork(fizeau);
             fizeau.signal(signal);
 

@@ -96,7 +96,7 @@ class VariantsRunIT {
         try (FizeauProcess fizeau =
                 start("--against=self", "--transports=inproc", "--suites=TinyBenchmark.sampled", "--rounds=300")) {
             fizeau.whileRunning()
-                    .until(() -> fizeau.err().contains("[3/")
+                    .until(() -> fizeau.err().contains("[round 1/")
                             && fizeau.handle().descendants().count() > 0);
             fizeau.signal("INT");
 

@@ -6,7 +6,6 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.run.DeclaredServerOptions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -94,7 +93,7 @@ class RoundOrderTest {
                                 DeclaredServerOptions.NONE)))
                 .toList();
         return new Schedule(
-                TransportRows.scenarios(rows, variants), rounds, seed, Duration.ZERO, Set.of(), Set.of(), Map.of());
+                TransportRows.scenarios(rows, variants), rounds, seed, Map.of(), Set.of(), Set.of(), Map.of());
     }
 
     private static List<PlannedRow> rows(Schedule plan, int round) {

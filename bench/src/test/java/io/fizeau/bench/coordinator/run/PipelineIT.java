@@ -21,6 +21,7 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.YamlFile;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
+import io.fizeau.bench.coordinator.progress.EtaEstimator;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
@@ -179,12 +180,12 @@ class PipelineIT {
                 new LaunchSettings(home, terminal, List.of()), home, isDryRun, false, DispatchSettings.NONE);
         RunListener listener = new RunListener() {
             @Override
-            public void onPlan(Plan plan, List<PreparedVariant> variants) {
+            public void onPlan(Plan plan, List<PreparedVariant> variants, EtaEstimator eta) {
                 plans.add(plan);
             }
 
             @Override
-            public ProgressListener onStart(Plan plan, List<PreparedVariant> variants) {
+            public ProgressListener onStart(Plan plan, List<PreparedVariant> variants, EtaEstimator eta) {
                 plans.add(plan);
                 return new SweepProgress(terminal.onStandardError());
             }
