@@ -29,6 +29,8 @@
   </modules>
 
   <properties>
+    <!-- With invokedynamic, each concatenation would generate classes while a fork starts, and keep its JIT compilers busy. -->
+    <string.concat>-XDstringConcat=inline</string.concat>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes the build reproducible. -->
@@ -341,6 +343,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
+          <configuration>
+            <compilerArgs>
+              <arg>${string.concat}</arg>
+            </compilerArgs>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -770,6 +777,7 @@
                 <configuration>
                   <compilerArgs>
                     <arg>${lint}</arg>
+                    <arg>${string.concat}</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <!-- Without this flag, JDK 21 hides the type annotations of compiled classes from NullAway. -->
@@ -784,6 +792,7 @@
                 <configuration>
                   <compilerArgs>
                     <arg>${lint}</arg>
+                    <arg>${string.concat}</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <!-- Tests may pass null on purpose, and initialise fields in setUp. -->

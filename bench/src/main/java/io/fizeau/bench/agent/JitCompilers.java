@@ -25,7 +25,7 @@ public final class JitCompilers implements AutoCloseable {
     private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long POLL_INTERVAL_MS = 20;
-    private static final long YIELD_POLL_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long YIELD_POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final int REQUIRED_IDLE_POLLS = 2;
     /** Compilers that use less than 5% of a CPU are idle. */
     private static final long IDLE_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(POLL_INTERVAL_MS) / 20;

@@ -10,10 +10,19 @@ import java.util.concurrent.TimeUnit;
  */
 public final class SteadyState {
     /**
-     * The minimum number of operations in the evaluated windows. It exceeds HotSpot's {@code Tier4CompileThreshold}, so
-     * that the pause between C1 and C2 compilation is not mistaken for a steady state.
+     * The minimum number of operations in all windows. It exceeds HotSpot's {@code Tier4CompileThreshold}, so that the
+     * pause between C1 and C2 compilation is not mistaken for a steady state.
      */
     private static final long MIN_OPERATIONS = 20_000;
+
+    /**
+     * The minimum number of operations in the evaluated windows. A deoptimized method returns to C2 after this many calls:
+     * {@code Tier4InvocationThreshold}, plus the interval at which HotSpot checks it.
+     */
+    private static final long MIN_RECENT_OPERATIONS = 5_000 + 1_024;
+
+    /** Timer-driven code reaches its thresholds for many seconds, in short compilations that do not change the rate. */
+    private static final long TOLERATED_JIT_NS = TimeUnit.MILLISECONDS.toNanos(40);
 
     /**
      * The total window duration that is sufficient even if slow operations have not reached {@link #MIN_OPERATIONS}.
@@ -27,6 +36,7 @@ public final class SteadyState {
     private final List<Window> windows = new ArrayList<>();
 
     private final long minOperations;
+    private long totalOperations; // written by addWindow
 
     private record Window(long operations, long durationNs, long jitCpuNs) {}
 
@@ -47,6 +57,7 @@ public final class SteadyState {
     /** Adds a window, with the CPU time that the JIT compilers used since the previous one. */
     public void addWindow(final long operations, final long durationNs, final long jitCpuNs) {
         windows.add(new Window(operations, durationNs, jitCpuNs));
+        totalOperations += operations;
     }
 
     /** Returns whether the latest windows show a steady state. */
@@ -60,9 +71,10 @@ public final class SteadyState {
             operations += window.operations();
             spanNs += window.durationNs();
             jitCpuNs += window.jitCpuNs();
-            if (endIndex - firstIndex >= MIN_WINDOWS && (operations >= minOperations || spanNs >= MAX_SPAN_NS)) {
+            final boolean hasEnoughOperations = totalOperations >= minOperations && operations >= MIN_RECENT_OPERATIONS;
+            if (endIndex - firstIndex >= MIN_WINDOWS && (hasEnoughOperations || spanNs >= MAX_SPAN_NS)) {
                 final int middleIndex = (firstIndex + endIndex) >>> 1;
-                return jitCpuNs <= MAX_JIT_FRACTION * spanNs
+                return jitCpuNs <= Math.max((double) TOLERATED_JIT_NS, MAX_JIT_FRACTION * spanNs)
                         && maxRate(middleIndex, endIndex) <= MAX_SPEED_UP * maxRate(firstIndex, middleIndex);
             }
         }
@@ -86,5 +98,12 @@ public final class SteadyState {
     double drift() {
         final int count = windows.size();
         return count < 2 ? Double.NaN : maxRate(count - count / 2, count) / maxRate(0, count / 2);
+    }
+
+    /** Returns the highest rate in the last third of the windows, divided by that in the third before; NaN with fewer than three. */
+    public double lateSpeedUp() {
+        final int count = windows.size();
+        final int third = count / 3;
+        return maxRate(count - third, count) / maxRate(count - 2 * third, count - third);
     }
 }

@@ -37,7 +37,7 @@ public interface ForkLauncher {
      */
     GroupMember launchSliced(PlannedRow row, int index, Runnable idleTask) throws IOException;
 
-    /** Returns whether the first turn of a sliced fork may overlap that of others. Its outcome must then state its resident memory. */
+    /** Returns whether any number of sliced forks may have their first turn together. Each outcome must then state its resident memory. */
     default boolean startsConcurrently() {
         return false;
     }

@@ -31,6 +31,9 @@ final class ScenarioRunner implements AutoCloseable {
     /** The factor by which the memory usage of a fork may grow after its warm-up. */
     private static final double MEMORY_GROWTH_FACTOR = 1.5;
 
+    /** Two forks start together if this many would fit, because their servers do not exist yet. */
+    private static final int OVERLAP_MEMORY_FACTOR = 4;
+
     private final Schedule schedule;
     private final RunWriter writer;
     private final Map<String, ? extends ForkLauncher> launchers;
@@ -328,7 +331,7 @@ final class ScenarioRunner implements AutoCloseable {
                 }
                 final GroupMember fork;
                 try {
-                    fork = launcher(row).launchSliced(row, firstIndex + forks.size(), group::keepAlive);
+                    fork = launcher(row).launchSliced(row, firstIndex + forks.size(), group::poll);
 
                 } catch (final IOException e) {
                     unsliceableReasons.put(row, "no Unix socket can be created: " + e.getMessage());
@@ -337,13 +340,24 @@ final class ScenarioRunner implements AutoCloseable {
                 forks.add(fork);
                 group.add(fork);
                 if (!launcher(row).startsConcurrently()) {
-                    group.awaitStarts();
-                    forkMemoryBytes = Math.max(forkMemoryBytes, (long) (MEMORY_GROWTH_FACTOR * fork.residentBytes()));
+                    observeMemory(fork);
+                    group.awaitStarts(mayOverlapNextStart(row) ? 1 : 0);
+                    forks.forEach(this::observeMemory);
                 }
             }
             group.run(new Random(schedule.seed() + ((long) round << Integer.SIZE) + firstIndex));
         }
         return forks;
+    }
+
+    private void observeMemory(final GroupMember fork) {
+        forkMemoryBytes = Math.max(forkMemoryBytes, (long) (MEMORY_GROWTH_FACTOR * fork.residentBytes()));
+    }
+
+    /** A starting JVM uses little more than one CPU. The foreign processes of a controlled row may have any size. */
+    private boolean mayOverlapNextStart(final PlannedRow row) {
+        return !schedule.controlledRows().contains(row)
+                && availableBytes.getAsLong() >= OVERLAP_MEMORY_FACTOR * forkMemoryBytes;
     }
 
     private ForkOutcome runUnsliced(

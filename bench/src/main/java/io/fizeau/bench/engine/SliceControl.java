@@ -39,6 +39,8 @@ final class SliceControl {
     /** The score of an open loop is its offered rate, so its latency is controlled too. */
     private static final String OPEN_LOOP_LATENCY = "response:p50";
 
+    private static final String CLOSED_LOOP_LATENCY = "service:p50";
+
     /** For each quantity that is still suspect, its value in slices divided by that in lone forks, by attempt. */
     private final Map<String, List<Double>> suspects = new LinkedHashMap<>();
 
@@ -155,8 +157,10 @@ final class SliceControl {
             for (final String note : List.of(JarRows.METHODS_NOTE, JarRows.COUNTERS_NOTE)) {
                 labels.addAll(List.of(outcome.notes().getOrDefault(note, "").split(" ", -1)));
             }
-            // Only suites are sliced in sample mode, and they report the median.
-            final Result<?> primary = result.getPrimaryResult();
+            // Only suites are sliced in sample mode, or record round trips. They report the median.
+            final Result<?> primary = result.getParams().getMode() == Mode.AverageTime
+                    ? result.getSecondaryResults().getOrDefault(CLOSED_LOOP_LATENCY, result.getPrimaryResult())
+                    : result.getPrimaryResult();
             scores.put(
                     "the score",
                     result.getParams().getMode() == Mode.SampleTime

@@ -27,9 +27,9 @@ final class SliceGroup implements AutoCloseable {
     private static final long LONG_TURN_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(600);
 
     private final List<GroupMember> forks = new ArrayList<>();
+    private final List<GroupMember> startingForks = new ArrayList<>();
     private final BooleanSupplier isAborted;
     private long previousSliceEndNs; // written by run
-    private int startedCount; // written by awaitStarts
 
     /** Creates an empty group. All methods return early once {@code isAborted} is true. */
     SliceGroup(final BooleanSupplier isAborted) {
@@ -39,12 +39,19 @@ final class SliceGroup implements AutoCloseable {
     /** Takes ownership of a fork that is running its first turn. */
     void add(final GroupMember fork) {
         forks.add(fork);
+        startingForks.add(fork);
     }
 
-    /** Blocks until each fork waits for its next turn or has failed. */
-    void awaitStarts() {
-        for (; startedCount < forks.size(); startedCount++) {
-            awaitTurnEnd(forks.get(startedCount));
+    /** Stops the forks whose first turn has ended, and keeps the stopped ones alive. Blocks briefly. */
+    void poll() {
+        startingForks.removeIf(this::pollTurnEnd);
+        keepAlive();
+    }
+
+    /** Blocks until all but the given number of forks wait for their next turn or have failed. */
+    void awaitStarts(final int maxStartingCount) {
+        while (startingForks.size() > maxStartingCount) {
+            startingForks.removeIf(this::pollTurnEnd);
         }
     }
 
@@ -54,7 +61,7 @@ final class SliceGroup implements AutoCloseable {
      * turn.
      */
     void run(final Random random) {
-        awaitStarts();
+        awaitStarts(0);
         final List<GroupMember> order = new ArrayList<>(forks);
 
         while (order.stream().anyMatch(GroupMember::isStopped) && !isAborted.getAsBoolean()) {
@@ -71,17 +78,26 @@ final class SliceGroup implements AutoCloseable {
     }
 
     private void awaitTurnEnd(final GroupMember fork) {
-        while (!isAborted.getAsBoolean() && !fork.poll()) {
-            if (fork.timeInStateNs() > fork.turnTimeout().toNanos()) {
-                fork.abort(ForkOutcome.timeoutReason("the fork", fork.turnTimeout()));
-            } else if (fork.timeInStateNs() > LONG_TURN_THRESHOLD_NS) {
-                keepAlive();
-            }
+        boolean hasEnded;
+        do {
+            hasEnded = pollTurnEnd(fork);
+        } while (!hasEnded);
+    }
+
+    private boolean pollTurnEnd(final GroupMember fork) {
+        if (isAborted.getAsBoolean() || fork.poll()) {
+            return true;
         }
+        if (fork.timeInStateNs() > fork.turnTimeout().toNanos()) {
+            fork.abort(ForkOutcome.timeoutReason("the fork", fork.turnTimeout()));
+        } else if (fork.timeInStateNs() > LONG_TURN_THRESHOLD_NS) {
+            keepAlive();
+        }
+        return false;
     }
 
     /** Briefly resumes each fork that has been stopped for a long time, so that it can run its timers. */
-    void keepAlive() {
+    private void keepAlive() {
         for (final GroupMember fork : forks) {
             if (fork.isStopped() && fork.timeInStateNs() > KEEP_ALIVE_INTERVAL_NS && !isAborted.getAsBoolean()) {
                 fork.resume(SliceTurn.KEEP_ALIVE, previousSliceEndNs);

@@ -1,5 +1,6 @@
 package io.fizeau.bench.jmh;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.common.settings.BenchProperties;
@@ -69,8 +70,11 @@ public final class FlameGraphProfiler implements InternalProfiler {
             });
             BenchProperties.read()
                     .notesFile()
-                    .ifPresent(path ->
-                            ForkFiles.write(ForkFiles.profileFile(path), new ProfiledFork(fork.messages(), sides)));
+                    .ifPresent(path -> ForkFiles.write(
+                            ForkFiles.profileFile(path),
+                            new ObjectMapper()
+                                    .valueToTree(new ProfiledFork(fork.messages(), sides))
+                                    .toString()));
         }
         return List.of();
     }

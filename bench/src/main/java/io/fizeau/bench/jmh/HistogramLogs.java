@@ -1,6 +1,7 @@
 package io.fizeau.bench.jmh;
 
 import io.fizeau.bench.common.latency.Disturbance;
+import io.fizeau.bench.common.latency.LatencyBin;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.results.run.SequenceEvent;
@@ -99,10 +100,9 @@ final class HistogramLogs {
     }
 
     private void addTimeline(final IterationMetrics metrics, final List<Disturbance> disturbances) throws IOException {
-        final LatencyDistribution latencies = metrics.distributions()
-                .getOrDefault(IterationMetrics.RESPONSE, metrics.distributions().get(IterationMetrics.SERVICE));
-        if (latencies != null && !latencies.timeline().isEmpty()) {
-            Timelines.of(latencies.timeline(), disturbances, System.currentTimeMillis() * 1_000_000 - System.nanoTime())
+        final List<LatencyBin> timeline = metrics.timeline();
+        if (!timeline.isEmpty()) {
+            Timelines.of(timeline, disturbances, System.currentTimeMillis() * 1_000_000 - System.nanoTime())
                     .forEach(bin -> timelineCsv.append(bin.csvLine()).append('\n'));
             AtomicFile.write(timelineFile(), timelineCsv.toString().getBytes(StandardCharsets.UTF_8));
         }

@@ -1,10 +1,12 @@
 package io.fizeau.bench.jmh;
 
+import io.fizeau.bench.common.latency.LatencyBin;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.OpenLoopCounts;
 import io.fizeau.bench.fork.load.PhaseReport;
 import io.fizeau.results.run.SequenceEvent;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +115,16 @@ public record IterationMetrics(
     /** Returns the metrics of a load that records no latencies. */
     public static IterationMetrics ofCostMetrics(final List<SecondaryMetric> costMetrics) {
         return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, costMetrics, List.of());
+    }
+
+    /** Returns the response times over time, or else the service times, in chronological order; empty if there are none. */
+    List<LatencyBin> timeline() {
+        final LatencyDistribution latencies = distributions.getOrDefault(RESPONSE, distributions.get(SERVICE));
+        return latencies == null
+                ? List.of()
+                : latencies.timeline().stream()
+                        .sorted(Comparator.comparingLong(LatencyBin::startNs))
+                        .toList();
     }
 
     /** Publishes these as the metrics of the iteration that has just ended. */

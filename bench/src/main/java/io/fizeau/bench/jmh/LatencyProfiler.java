@@ -20,6 +20,7 @@ import org.openjdk.jmh.profile.ProfilerException;
 import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.results.ThroughputResult;
 import org.openjdk.jmh.runner.IterationType;
 
 /**
@@ -41,6 +42,7 @@ public final class LatencyProfiler implements InternalProfiler {
     // The following fields are confined to JMH's thread.
     private final Map<String, HistogramLogs> logsByPrefix = new HashMap<>();
     private final List<Result<?>> primaryResults = new ArrayList<>(); // the primary results of the current interval
+    private double previousCost = Double.NaN; // of the last iteration before the interval
     private int iteration;
     private int loggedCount;
     private long startCompilationTimeMs;
@@ -90,6 +92,7 @@ public final class LatencyProfiler implements InternalProfiler {
                 .isPresent()) {
             return;
         }
+        primaryResults.forEach(result -> previousCost = cost(result));
         primaryResults.clear();
         IterationMetrics.take();
         if (directory != null) {
@@ -125,7 +128,7 @@ public final class LatencyProfiler implements InternalProfiler {
             // Report JIT activity for benchmarks without a fixture too, so that an incomplete warm-up is flagged.
             results.add(new IntervalResult(WarmUpMetrics.JIT, jitFraction, "fraction", AggregationPolicy.AVG));
         }
-        for (final SecondaryMetric scalar : metrics.scalars()) {
+        for (final SecondaryMetric scalar : withSpeedUp(metrics)) {
             if (!Double.isNaN(scalar.value())) {
                 results.add(new IntervalResult(scalar.label(), scalar.value(), scalar.unit(), scalar.aggregation()));
             }
@@ -137,6 +140,30 @@ public final class LatencyProfiler implements InternalProfiler {
                 .flatMap(allocation -> allocation.perMessage(IterationMetrics.CLIENT_ALLOCATION))
                 .ifPresent(results::add);
         return results;
+    }
+
+    private List<SecondaryMetric> withSpeedUp(final IterationMetrics metrics) {
+        final List<SecondaryMetric> scalars = new ArrayList<>();
+        double ofWarmUp = Double.NaN;
+        for (final SecondaryMetric scalar : metrics.scalars()) {
+            if (scalar.label().equals(WarmUpMetrics.SPEED_UP)) {
+                ofWarmUp = scalar.value();
+            } else {
+                scalars.add(scalar);
+            }
+        }
+        final double[] costs =
+                primaryResults.stream().mapToDouble(LatencyProfiler::cost).toArray();
+        final double speedUp = SpeedUp.of(metrics.timeline(), costs, previousCost, ofWarmUp);
+        if (Double.isFinite(speedUp)) {
+            scalars.add(SecondaryMetric.mean(WarmUpMetrics.SPEED_UP, speedUp, "factor"));
+        }
+        return scalars;
+    }
+
+    /** Returns the time per operation. */
+    private static double cost(final Result<?> primaryResult) {
+        return primaryResult instanceof ThroughputResult ? 1 / primaryResult.getScore() : primaryResult.getScore();
     }
 
     private static long compilationTimeMs() {

@@ -1,7 +1,7 @@
 package io.fizeau.bench.protocol;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
@@ -9,7 +9,6 @@ import java.nio.file.Path;
  * files. Thread-safe.
  */
 public final class ForkFiles {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private ForkFiles() {}
 
@@ -28,10 +27,10 @@ public final class ForkFiles {
         return notesFile.resolveSibling("part-" + part + ".json");
     }
 
-    /** Writes an object as JSON. A failure is only printed to JMH's log, because it must not fail a measured fork. */
-    public static void write(final Path path, final Object content) {
+    /** Replaces a file. A failure is only printed to JMH's log, because it must not fail a measured fork. */
+    public static void write(final Path path, final String content) {
         try {
-            AtomicFile.write(path, JSON.writeValueAsBytes(content));
+            AtomicFile.write(path, content.getBytes(StandardCharsets.UTF_8));
         } catch (final IOException e) {
             System.err.println("cannot write the notes of this fork to " + path + ": " + e);
         }

@@ -1,5 +1,7 @@
 package io.fizeau.bench.protocol;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -7,10 +9,11 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.results.run.ForkFinding;
 import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +25,6 @@ import java.util.TreeMap;
  */
 public final class ForkReport {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FINDINGS = "findings";
 
     private final Optional<Path> destination;
@@ -50,9 +52,9 @@ public final class ForkReport {
         final ForkReport report = new ForkReport(Optional.empty(), new TreeMap<>());
         try {
             if (Files.exists(file)) {
-                final ObjectNode content = JSON.readValue(file.toFile(), ObjectNode.class);
+                final ObjectNode content = MapperHolder.JSON.readValue(file.toFile(), ObjectNode.class);
                 for (final JsonNode finding : content.path(FINDINGS)) {
-                    report.findings.add(JSON.treeToValue(finding, ForkFinding.class));
+                    report.findings.add(MapperHolder.JSON.treeToValue(finding, ForkFinding.class));
                 }
                 content.remove(FINDINGS);
                 content.properties()
@@ -86,9 +88,34 @@ public final class ForkReport {
 
     /** Replaces the file. Does nothing if Fizeau did not start this fork. */
     public synchronized void write() {
-        final Map<String, Object> content = new LinkedHashMap<>(notes);
-        content.put(FINDINGS, findings);
-        destination.ifPresent(file -> ForkFiles.write(file, content));
+        destination.ifPresent(file -> ForkFiles.write(file, toJson()));
+    }
+
+    private String toJson() {
+        final StringWriter text = new StringWriter();
+        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
+            json.writeStartObject();
+            for (final Map.Entry<String, String> note : notes.entrySet()) {
+                json.writeStringField(note.getKey(), note.getValue());
+            }
+            json.writeArrayFieldStart(FINDINGS);
+            for (final ForkFinding finding : findings) {
+                json.writeRawValue(JsonLine.format(Map.of(
+                        "kind",
+                        finding.kind(),
+                        "impact",
+                        finding.impact().name(),
+                        "label",
+                        finding.label(),
+                        "text",
+                        finding.text())));
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
     }
 
     /** Returns a copy of the notes, sorted by name. */
@@ -99,5 +126,10 @@ public final class ForkReport {
     /** Returns a copy of the findings. */
     public synchronized List<ForkFinding> findings() {
         return List.copyOf(findings);
+    }
+
+    /** Only the coordinator loads Jackson's data binding; see {@link JsonLine}. */
+    private static final class MapperHolder {
+        static final ObjectMapper JSON = new ObjectMapper();
     }
 }

@@ -53,11 +53,8 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
         return Optional.empty();
     }
 
-    /**
-     * Sets whether the server runs its periodic duties at a high rate, so that the JIT compiles them before the
-     * measurement. May block.
-     */
-    default void setWarmingUp(final boolean isWarmingUp) {}
+    /** Sets how the server polls. May block. */
+    default void setPollMode(final PollMode mode) {}
 
     /** Returns the serving thread's stalls since the previous call, or empty if it does not detect them. May block. */
     default Optional<StallLog> drainStalls() {
@@ -66,7 +63,7 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
 
     /**
      * Returns the GC pauses of the server process since the previous call, as pairs of start and end on its
-     * {@link System#nanoTime()} clock. The result is empty for the first call, and if there is no separate process. May block.
+     * {@link System#nanoTime()} clock. The result is empty if there is no separate process. May block.
      */
     default long[] drainGcPauses() {
         return new long[0];

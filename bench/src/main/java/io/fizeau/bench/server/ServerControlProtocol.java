@@ -7,6 +7,7 @@ import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import java.io.BufferedReader;
@@ -46,8 +47,7 @@ public final class ServerControlProtocol {
     static final String GC_PAUSES = "gc-pauses";
     static final String CHILD_CPU = "child-cpu";
     static final String NOTES = "notes";
-    static final String BEGIN_WARM_UP = "begin-warm-up";
-    static final String END_WARM_UP = "end-warm-up";
+    static final String POLL_MODE = "poll-mode=";
     static final String MEMORY = "memory";
     static final String PROFILE_RESUME = "profile-resume";
     static final String PROFILE_PAUSE = "profile-pause";
@@ -92,6 +92,10 @@ public final class ServerControlProtocol {
 
     private static String respond(
             final String command, final BenchmarkServer server, final Optional<ProcessProfiler> profiler) {
+        if (command.startsWith(POLL_MODE)) {
+            server.setPollMode(PollMode.valueOf(command.substring(POLL_MODE.length())));
+            return "";
+        }
         return switch (command) {
             case STATS -> server.statistics().map(ServerStatistics::format).orElse("");
             case PAUSES -> JvmPauses.read().format();
@@ -101,10 +105,7 @@ public final class ServerControlProtocol {
             case NOTES -> JsonLine.format(server.notes());
             case MANIFEST -> JsonLine.format(JvmManifest.read());
             case COUNTERS -> CounterLine.format(DatagramCounterSource.processTotals());
-            case BEGIN_WARM_UP, END_WARM_UP -> {
-                server.setWarmingUp(command.equals(BEGIN_WARM_UP));
-                yield "";
-            }
+
             case STALLS -> server.drainStalls().map(StallLog::encode).orElse("");
             case GC_PAUSES ->
                 LongStream.of(GcPauseLog.drain()).mapToObj(Long::toString).collect(Collectors.joining(" "));

@@ -6,6 +6,7 @@ import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.stall.StallLog;
+import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
@@ -52,23 +53,15 @@ public final class ServerProcess implements BenchmarkServer {
     private final LinkedBlockingQueue<String> responses = new LinkedBlockingQueue<>();
     private final Map<String, String> notes = new ConcurrentSkipListMap<>();
     private volatile String error = ""; // written by the thread that reads standard error
-    private final Address address;
-
-    private final boolean isLocal;
+    private @Nullable Address address; // guarded by this
+    private final Optional<LinkClient> linkClient;
 
     private ServerProcess(final Process process, final Optional<LinkClient> linkClient) {
         this.process = process;
-        this.isLocal = linkClient.isEmpty();
+        this.linkClient = linkClient;
         this.commandWriter = process.outputWriter(StandardCharsets.UTF_8);
         startReader("server-out", process.getInputStream(), this::onLine);
         startReader("server-err", process.getErrorStream(), this::onErrorLine);
-        try {
-            final Address reportedAddress = awaitAddress();
-            this.address = linkClient.map(link -> link.routeTo(reportedAddress)).orElse(reportedAddress);
-        } catch (final RuntimeException e) {
-            close();
-            throw e;
-        }
     }
 
     /**
@@ -79,7 +72,7 @@ public final class ServerProcess implements BenchmarkServer {
      * @throws TransportException if it fails to start; carries the server's error message, if any.
      */
     public static ServerProcess start(final String spec, final String bindAddress, final ServerSettings settings) {
-        return start(ServerMain.class, ServerMain.arguments(spec, bindAddress, settings));
+        return launch(spec, bindAddress, settings).awaitStart();
     }
 
     /**
@@ -93,8 +86,9 @@ public final class ServerProcess implements BenchmarkServer {
             final LinkClient linkClient, final String spec, final String cpu, final ServerSettings settings) {
         final List<String> parameters = List.of(settings.idleMode().name(), settings.serviceTime(), cpu);
         return new ServerProcess(
-                linkClient.start(new LaunchRequest(ServerLaunchRole.NAME, 1, spec, parameters)),
-                Optional.of(linkClient));
+                        linkClient.start(new LaunchRequest(ServerLaunchRole.NAME, 1, spec, parameters)),
+                        Optional.of(linkClient))
+                .awaitStart();
     }
 
     /**
@@ -104,6 +98,15 @@ public final class ServerProcess implements BenchmarkServer {
      * @throws TransportException if it fails to start.
      */
     public static ServerProcess start(final Class<?> mainClass, final List<String> args) {
+        return launch(mainClass, args).awaitStart();
+    }
+
+    /** Starts a server on this host without waiting for it. The caller must call {@link #address()} before any request. */
+    public static ServerProcess launch(final String spec, final String bindAddress, final ServerSettings settings) {
+        return launch(ServerMain.class, ServerMain.arguments(spec, bindAddress, settings));
+    }
+
+    private static ServerProcess launch(final Class<?> mainClass, final List<String> args) {
         final List<String> command = JvmCommand.current().commandLine(mainClass, args);
         try {
             return new ServerProcess(new ProcessBuilder(command).start(), Optional.empty());
@@ -113,8 +116,23 @@ public final class ServerProcess implements BenchmarkServer {
         }
     }
 
+    private ServerProcess awaitStart() {
+        try {
+            address();
+            return this;
+        } catch (final RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** Blocks until the server listens. Throws a {@link TransportException} with its error message if it fails to start. */
     @Override
-    public Address address() {
+    public synchronized Address address() {
+        if (address == null) {
+            final Address reportedAddress = awaitAddress();
+            address = linkClient.map(link -> link.routeTo(reportedAddress)).orElse(reportedAddress);
+        }
         return address;
     }
 
@@ -125,7 +143,7 @@ public final class ServerProcess implements BenchmarkServer {
 
     @Override
     public OptionalLong pid() {
-        return isLocal ? OptionalLong.of(process.pid()) : OptionalLong.empty();
+        return linkClient.isEmpty() ? OptionalLong.of(process.pid()) : OptionalLong.empty();
     }
 
     @Override
@@ -135,7 +153,7 @@ public final class ServerProcess implements BenchmarkServer {
 
     @Override
     public synchronized double remoteChildCpuNs() {
-        return isLocal
+        return linkClient.isEmpty()
                 ? 0
                 : request(ServerControlProtocol.CHILD_CPU)
                         .map(Double::parseDouble)
@@ -155,8 +173,8 @@ public final class ServerProcess implements BenchmarkServer {
     }
 
     @Override
-    public synchronized void setWarmingUp(final boolean isWarmingUp) {
-        request(isWarmingUp ? ServerControlProtocol.BEGIN_WARM_UP : ServerControlProtocol.END_WARM_UP);
+    public synchronized void setPollMode(final PollMode mode) {
+        request(ServerControlProtocol.POLL_MODE + mode);
     }
 
     @Override

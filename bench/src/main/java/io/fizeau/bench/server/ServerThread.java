@@ -67,7 +67,7 @@ public final class ServerThread implements BenchmarkServer {
     /** The simulated service time after which the node is polled, so that a backlog does not starve its timers. */
     private static final long SERVICE_NS_PER_NODE_POLL = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private static final long DRAIN_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ServerSettings settings;
     private final int messagesPerNodePoll;
@@ -92,6 +92,7 @@ public final class ServerThread implements BenchmarkServer {
 
     private volatile StallDetector stallDetector = StallDetector.DISABLED; // written by the poller
     private volatile int pollsPerNodePoll = POLLS_PER_NODE_POLL; // written by the controlling thread
+    private volatile boolean isSleeping; // written by the controlling thread
     private volatile String firstError = "";
     private volatile boolean isRunning = true;
     private volatile boolean isDraining;
@@ -201,8 +202,9 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     @Override
-    public void setWarmingUp(final boolean isWarmingUp) {
-        pollsPerNodePoll = isWarmingUp ? WARM_UP_POLLS_PER_NODE_POLL : POLLS_PER_NODE_POLL;
+    public void setPollMode(final PollMode mode) {
+        pollsPerNodePoll = mode == PollMode.MEASUREMENT ? POLLS_PER_NODE_POLL : WARM_UP_POLLS_PER_NODE_POLL;
+        isSleeping = mode == PollMode.SLEEP;
     }
 
     @Override
@@ -251,7 +253,7 @@ public final class ServerThread implements BenchmarkServer {
             if (threadingMode == ThreadingMode.INTERNAL) {
                 isDrained = !supportsConcurrentSend || echoHandler.shutdownOutput();
             }
-            LockSupport.parkNanos(DRAIN_PARK_NS);
+            LockSupport.parkNanos(PARK_NS);
         }
     }
 
@@ -351,6 +353,9 @@ public final class ServerThread implements BenchmarkServer {
                 final boolean hasClients = workCount > 0 || echoHandler.openCount() > 0;
                 if (hasClients) {
                     idleDetector.reset();
+                }
+                if (isSleeping) {
+                    LockSupport.parkNanos(PARK_NS);
                 }
                 (!hasClients && idleDetector.hasExpired() ? sleepStrategy : idleStrategy).idle(workCount);
             }

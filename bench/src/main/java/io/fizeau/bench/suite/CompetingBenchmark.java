@@ -112,13 +112,13 @@ public class CompetingBenchmark extends ClientServerBenchmark {
         if (iteration.getType() == IterationType.MEASUREMENT) {
             converge(params)
                     .ifPresent(reason -> trial.fixture()
-                            .report()
+                            .notes()
                             .add(new ForkFinding(
                                     "SHARE_NOT_CONVERGED", ForkImpact.DISTORTION, "share not converged", reason)));
         }
         trial.finish();
         final FlowShares.Progress period = shares.lastPeriod();
-        final LinkMeter meter = trial.fixture().linkMeter().orElseThrow();
+        final LinkMeter meter = trial.fixture().meters().traffic().link().orElseThrow();
         final double delayNs = meter.increase("toServer.intendedDelayNs")
                 / (meter.increase("toServer.passed") - meter.increase("toServer.duplicated"));
         IterationMetrics.ofCostMetrics(List.of(
@@ -136,7 +136,7 @@ public class CompetingBenchmark extends ClientServerBenchmark {
                                 meter.increase("toServer.lostByQueue") / meter.increase("toServer.seen")),
                         // The bottleneck limits both flows, not the speed of their code.
                         SecondaryMetric.mean(WarmUpMetrics.JIT, Double.NaN, "fraction")))
-                .with(meter.metrics(trial.fixture().protocolCounts().wireBytes()))
+                .with(meter.metrics(trial.fixture().meters().traffic().counts().wireBytes()))
                 .publish();
     }
 
@@ -148,7 +148,8 @@ public class CompetingBenchmark extends ClientServerBenchmark {
 
     /** Returns why the share may still be moving. It changes only at a loss, so a short period looks converged by mistake. */
     private Optional<String> converge(final BenchmarkParams params) {
-        final IterationTimes needed = CompetingSuite.minTimes(trial.fixture().linkModel());
+        final IterationTimes needed =
+                CompetingSuite.minTimes(trial.fixture().network().model());
         if (params.getWarmup().getCount() * params.getWarmup().getTime().convertTo(TimeUnit.MILLISECONDS)
                         < needed.warmUp().toMillis()
                 || params.getMeasurement().getTime().convertTo(TimeUnit.MILLISECONDS)

@@ -111,15 +111,16 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
         patterns = Stream.of(pattern.split(",", -1)).map(LossPattern::parse).toList();
         fixture = new BenchmarkFixture(settings(params.specFor(transport), SendMode.EACH, messageBytes));
         try {
-            fixture.requireReliable("it would never repair a loss");
-            final LinkClient link = fixture.link()
+            fixture.client().requireReliable("it would never repair a loss");
+            final LinkClient link = fixture.network()
+                    .link()
                     .orElseThrow(() -> TransportException.badRequest(
                             "a planted loss requires an emulated link: use ./fizeau run --suites recovery"));
-            loop = fixture.connectOpenLoop(params);
+            loop = fixture.client().connectOpenLoop(params);
             planter = new LossPlanter(
-                    loop, link, messageBytes, fixture.impairment().jitterNs(), params.deadlineNs());
+                    loop, link, messageBytes, fixture.network().impairment().jitterNs(), params.deadlineNs());
             loop.verify(VERIFIED_MESSAGES);
-            fixture.recordConnectionNotes();
+            fixture.notes().recordConnection();
             beginPart(0);
         } catch (final RuntimeException | Error e) {
             fixture.close();
@@ -177,7 +178,7 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
             drift(recoveries).ifPresent(partReport::add);
             measuredIterations++;
         }
-        fixture.recordThreadNotes();
+        fixture.notes().recordThreads();
         final Recovery typical = median(Recovery::timeNs);
         IterationMetrics.ofCostMetrics(List.of(
                         SecondaryMetric.mean(RecoverySuite.TIME, (double) typical.timeNs()),

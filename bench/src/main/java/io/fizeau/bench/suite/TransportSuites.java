@@ -168,6 +168,11 @@ public final class TransportSuites implements SuiteProvider {
         return suite instanceof StreamSuite;
     }
 
+    /** Returns whether a suite is a closed loop whose own histogram has every message, so that it needs no samples from JMH. */
+    public static boolean recordsEachRoundTrip(final Suite suite) {
+        return suite.equals(ROUND_TRIP) || suite.equals(SECURE_ROUND_TRIP);
+    }
+
     private static IterationTimes streamTimes(final Map<String, String> params) {
         final LinkModel link = LinkModel.of(params);
         if (link.impairment().isNone()) {

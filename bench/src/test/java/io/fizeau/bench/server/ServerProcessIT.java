@@ -112,7 +112,7 @@ class ServerProcessIT {
         final List<ProcessHandle> before = children();
         try (BenchmarkFixture fixture = new BenchmarkFixture(
                 new TrialSettings("tcp-nio", SendMode.EACH, 32, TrialSettings.PROCESS, "none", "none"))) {
-            final ClosedLoop loop = fixture.connectClosedLoop();
+            final ClosedLoop loop = fixture.client().connectClosedLoop();
             loop.begin(MessageCheck.SEQUENCE);
             loop.roundTrip();
             final List<ProcessHandle> started = children();

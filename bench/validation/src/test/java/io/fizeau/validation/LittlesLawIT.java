@@ -37,7 +37,7 @@ class LittlesLawIT extends KnownAnswers {
         final List<KnownAnswerOutcome> outcomes = new ArrayList<>();
         final OpenLoopParams params = OpenLoopParams.parse("10k", "constant", 1, "auto", "1s", 1);
         try (BenchmarkFixture fixture = newFixture(serviceTime);
-                OpenLoop loop = fixture.connectOpenLoop(params)) {
+                OpenLoop loop = fixture.client().connectOpenLoop(params)) {
             runPhase(loop, 1, WARM_UP_NS);
             for (final int window : windows) {
                 outcomes.add(evaluate(window, runPhase(loop, window, MEASUREMENT_NS)));

@@ -41,7 +41,7 @@ class SlowGeneratorIT extends KnownAnswers {
         final OpenLoopParams params =
                 OpenLoopParams.parse(Integer.toString(RATE_PER_SECOND), "constant", 1, "auto", "10s", 1);
         try (BenchmarkFixture fixture = newFixture("none");
-                OpenLoop loop = fixture.connectOpenLoop(params)) {
+                OpenLoop loop = fixture.client().connectOpenLoop(params)) {
             runPhase(loop, WARM_UP_NS, 0, new LongSummaryStatistics());
             report = runPhase(loop, MEASUREMENT_NS, PAUSE_NS, sendNs);
         }

@@ -56,7 +56,9 @@ class WarmUpLengthIT extends KnownAnswers {
         return List.of(evaluate(
                 p50Us[0],
                 WarmUpMetrics.isUnsettled(
-                        firstIteration(fork, WarmUpMetrics.TIMED_OUT), firstIteration(fork, WarmUpMetrics.JIT)),
+                        firstIteration(fork, WarmUpMetrics.TIMED_OUT),
+                        firstIteration(fork, WarmUpMetrics.JIT),
+                        firstIteration(fork, WarmUpMetrics.SPEED_UP)),
                 Arrays.copyOfRange(p50Us, LONG_WARM_UP_SECONDS, iterationCount)));
     }
 

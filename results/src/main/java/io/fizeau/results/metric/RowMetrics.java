@@ -4,6 +4,7 @@ import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +80,10 @@ public final class RowMetrics {
         if (OpenLoopMetrics.isOpenLoop(row)) {
             return Stream.concat(percentiles, Stream.of(Metrics.SEND_RATE)).toList();
         }
-        if (row.mode().equals("sample")) {
-            // A suite records every message, so the mean of JMH's samples adds nothing.
+        if (row.mode().equals("sample")
+                || (row.mode().equals("avgt")
+                        && row.suite().filter(SuiteDescriptor::messageLatency).isPresent())) {
+            // A suite records every message, so JMH's mean adds nothing.
             return Stream.concat(
                             percentiles,
                             Stream.of(Metrics.SAMPLE_MEAN)

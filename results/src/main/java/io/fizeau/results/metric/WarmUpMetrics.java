@@ -18,6 +18,9 @@ public final class WarmUpMetrics {
     /** The highest rate in the second half of a fork's measurement, divided by that in the first half. */
     public static final String DRIFT = "warmup:drift";
 
+    /** The factor by which a suite's score still improved: during an iteration, or shortly before the warm-up's time limit. */
+    public static final String SPEED_UP = "warmup:speedUp";
+
     private static final double MAX_JIT_FRACTION = 0.05;
     private static final double MAX_DRIFT = 1.1;
 
@@ -50,14 +53,18 @@ public final class WarmUpMetrics {
     private static boolean isUnsettled(final ForkResult fork) {
         // Faster code cannot send more than a full link carries.
         return !LinkLoad.of(fork).isFull()
-                && isUnsettled(ForkMetrics.secondary(fork, TIMED_OUT), ForkMetrics.secondary(fork, JIT));
+                && isUnsettled(
+                        ForkMetrics.secondary(fork, TIMED_OUT),
+                        ForkMetrics.secondary(fork, JIT),
+                        ForkMetrics.secondary(fork, SPEED_UP));
     }
 
     /**
-     * Returns whether the values of {@link #TIMED_OUT} and {@link #JIT} show that a fork had not reached a steady
-     * state. NaN stands for an unknown value.
+     * Returns whether the values of {@link #TIMED_OUT}, {@link #JIT} and {@link #SPEED_UP} show that compilation was still improving
+     * a fork's score. The host's speed alone also changes a score. NaN stands for an unknown value.
      */
-    public static boolean isUnsettled(final double timedOut, final double jitFraction) {
-        return timedOut > 0 || jitFraction > MAX_JIT_FRACTION;
+    public static boolean isUnsettled(final double timedOut, final double jitFraction, final double speedUp) {
+        final boolean isKnownToBeSteady = speedUp <= MAX_DRIFT;
+        return (timedOut > 0 || jitFraction > MAX_JIT_FRACTION) && !isKnownToBeSteady;
     }
 }

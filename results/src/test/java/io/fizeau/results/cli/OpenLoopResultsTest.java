@@ -95,6 +95,26 @@ class OpenLoopResultsTest {
                 .isEqualTo(900);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 0.6, 1.02, false", "1, 0, 1.3, true", "0, 0.6, 1.3, true", "0, 0.01, 1.3, false"})
+    void shouldWarnOfTheWarmUpOnlyIfCompilationStillImprovedTheScore(
+            final double timedOut, final double jit, final double speedUp, final boolean isWarned) {
+        row(
+                "udp",
+                round -> Map.of(
+                        "response:max",
+                        1e3,
+                        WarmUpMetrics.TIMED_OUT,
+                        timedOut,
+                        WarmUpMetrics.JIT,
+                        jit,
+                        WarmUpMetrics.SPEED_UP,
+                        speedUp));
+
+        assertThat(execute("show", builder.write(), "--full").contains("not settled"))
+                .isEqualTo(isWarned);
+    }
+
     @Test
     void shouldWarnOfUnsettledForksInAComparison() {
         row("udp", round -> p99(900));

@@ -49,11 +49,11 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
 
     /**
      * Options that the runner adds for the processes of one host: network emulation, time slices, workload files, the
-     * CDS archive and the log of replaced libraries.
+     * CDS archive, and the logs of GC pauses and of replaced libraries.
      */
     private static final Pattern PER_HOST_OPTIONS =
-            Pattern.compile("-Dfizeau\\.(link|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds=off"
-                    + "|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
+            Pattern.compile("-Dfizeau\\.(link|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds\\*=off"
+                    + "|-Xlog:gc,gc\\+phases:file=.*%p\\.gc\":.*|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
 
     private static final Pattern QUOTED_WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
 

@@ -4,6 +4,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,13 +22,15 @@ public final class GcPauseLog {
     private static final Pattern PAUSE =
             Pattern.compile("(?m)^\\[(\\d+)ns *] GC\\(\\d+\\) (?:\\w: )?Pause .* (\\d+)[.,](\\d{3})ms$");
 
+    private static final String OPTION_PREFIX = "-Xlog:gc,gc+phases:file=\"";
+    private static final String OPTION_SUFFIX = ".gc\":timenanos:filecount=0";
     private static final Optional<InputStream> LOG = open();
 
     private GcPauseLog() {}
 
     /**
-     * Returns the pauses since the previous call, as pairs of start and end on the {@link System#nanoTime()} clock. The first
-     * call starts the log, which takes about 100 ms. The result is empty if the JVM has no such log.
+     * Returns the pauses since the previous call, as pairs of start and end on the {@link System#nanoTime()} clock. The
+     * result is empty if the JVM lacks the {@link #jvmOption}.
      */
     public static synchronized long[] drain() {
         try {
@@ -48,23 +51,30 @@ public final class GcPauseLog {
                 .toArray();
     }
 
+    /** Returns the JVM option with which each process writes its log into a directory. */
+    public static String jvmOption(final Path directory) {
+        return OPTION_PREFIX + directory + "/%p" + OPTION_SUFFIX;
+    }
+
+    /** Returns whether a JVM option is a {@link #jvmOption}. */
+    public static boolean isOwnOption(final String option) {
+        return option.startsWith(OPTION_PREFIX) && option.endsWith(OPTION_SUFFIX);
+    }
+
     private static Optional<InputStream> open() {
-        try {
-            final Path file = Files.createTempFile("fizeau-gc", ".log");
-            try {
-                DiagnosticCommands.run(
-                        "vmLog",
-                        "output='file=\"" + file + "\"'",
-                        "what=gc,gc+phases",
-                        "decorators=timenanos",
-                        "output_options=filecount=0");
-                return Optional.of(new FileInputStream(file.toFile()));
-            } finally {
-                Files.delete(file);
+        for (final String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
+            if (isOwnOption(option)) {
+                final String directory = option.substring(OPTION_PREFIX.length(), option.lastIndexOf('/'));
+                final Path file = Path.of(directory, ProcessHandle.current().pid() + ".gc");
+                try {
+                    final InputStream log = new FileInputStream(file.toFile());
+                    Files.delete(file);
+                    return Optional.of(log);
+                } catch (final IOException e) {
+                    System.err.println("cannot read the GC log: " + e);
+                }
             }
-        } catch (final IOException e) {
-            System.err.println("cannot log GC pauses: " + e);
-            return Optional.empty();
         }
+        return Optional.empty();
     }
 }

@@ -65,6 +65,11 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
         return path(SECRETS_PROPERTY);
     }
 
+    /** Returns where the launcher keeps the CDS archive, which may not exist yet; empty without the launcher. */
+    public static Optional<Path> cdsArchive() {
+        return path("fizeau.cds");
+    }
+
     private static Optional<Path> path(final String property) {
         return Optional.ofNullable(System.getProperty(property))
                 .filter(text -> !text.isEmpty())

@@ -52,7 +52,7 @@ public final class BenchmarkJvm {
      * Suppresses a CDS error that JDK 24 and later log with {@code --add-opens}, although they still use the rest of
      * the archive.
      */
-    private static final String CDS_LOG_OFF = "-Xlog:cds=off";
+    private static final String CDS_LOG_OFF = "-Xlog:cds*=off";
 
     private static final String COLLECTOR_REGEX = "-XX:\\+Use(" + String.join("|", JvmManifest.COLLECTORS) + ")GC";
     private static final String MIN_HEAP_REGEX = "-Xms.*|-XX:(Initial|Min)(HeapSize|RAMPercentage)=.*";

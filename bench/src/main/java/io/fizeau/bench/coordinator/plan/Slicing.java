@@ -38,7 +38,7 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     private static final double MAX_UTILIZATION = 0.8;
 
     /** Enough for C2 to compile JMH's measurement loop. */
-    private static final int WARM_UP_SLICES = 20;
+    private static final int WARM_UP_SLICES = 8;
 
     /** Shorter user-specified iterations are reported together, because each report takes tens of milliseconds. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.fizeau.bench.agent.SliceSum;
+import io.fizeau.bench.common.host.GcPauseLog;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LibrarySwap;
@@ -207,6 +208,7 @@ public final class JmhJson {
                         && !argument.startsWith(SHUTDOWN_OPTION)
                         && !argument.startsWith(EventLoopExecutor.OPTION_PREFIX)
                         && !BenchmarkJvm.isCdsFlag(argument)
+                        && !GcPauseLog.isOwnOption(argument)
                         && !LibrarySwap.isOwnOption(argument)
                         && !argument.startsWith("-D" + PluginLoader.PROPERTY + '='))
                 .toList();

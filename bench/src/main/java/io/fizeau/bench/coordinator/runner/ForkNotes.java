@@ -1,10 +1,10 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.bench.protocol.ForkReport;
+import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ForkFinding;
@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,9 +65,7 @@ final class ForkNotes implements AutoCloseable {
     Map<String, String> serverMetadata() {
         try {
             return Files.exists(ForkFiles.serverManifestFile(file()))
-                    ? JSON.readValue(
-                            Files.readString(ForkFiles.serverManifestFile(file())),
-                            new TypeReference<LinkedHashMap<String, String>>() {})
+                    ? JsonLine.parse(Files.readString(ForkFiles.serverManifestFile(file())))
                     : Map.of();
         } catch (final IOException e) {
             return Map.of("server", "unavailable: " + e.getMessage());

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.common.host.GcPauseLog;
 import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.common.settings.BenchProperties;
@@ -37,10 +38,8 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,6 +55,7 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
@@ -74,11 +74,6 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private static final int ITERATION_TIMEOUT_MARGIN_S = 60;
 
     private static final int CONNECTS_PER_SECOND = 50;
-
-    /** Makes a JVM write a CDS archive of its loaded classes on exit. */
-    private static final String ARCHIVE_CLASSES_OPTION = "-XX:ArchiveClassesAtExit=";
-
-    private static final long CDS_TRAINING_MS = 50;
 
     /**
      * JMH's iteration timeout for sliced forks, which is effectively disabled. JMH would count the time that a fork
@@ -103,7 +98,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private final ForkNotes notes = new ForkNotes();
     private final Map<PlannedRow, Path> classLogDirectories = new HashMap<>();
     private final Map<PlannedRow, Map<String, String>> libraryNotes = new HashMap<>();
-    private List<String> cdsFlags = List.of(); // Set by archiveClasses.
+    private List<String> cdsFlags = List.of(); // Set by use.
 
     /**
      * Creates a runner.
@@ -123,34 +118,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         this.launch = launch;
     }
 
-    /**
-     * Creates a CDS archive by running a short fork whose result is discarded, so that later forks start faster. Does
-     * nothing if the class path contains directories, which HotSpot cannot archive, or if the fork would write
-     * profiler output.
-     *
-     * @param row the row of the training fork. Only the classes that this fork loads are archived.
-     */
-    public void archiveClasses(final PlannedRow row) {
-        final String classPath = launch.classPath();
-        if (!jmhByRow.apply(row).options().getProfilers().isEmpty()
-                || Stream.of(classPath.split(File.pathSeparator))
-                        .anyMatch(entry -> !Files.isRegularFile(Path.of(entry)))) {
-            return;
-        }
-        final Path archive = notes.directory().resolve("classes.jsa");
-        cdsFlags = List.of(ARCHIVE_CLASSES_OPTION + archive);
-        run(
-                row,
-                0,
-                options(row, List.of(0), notes.directory(), Optional.empty())
-                        .warmupIterations(0)
-                        .measurementIterations(1)
-                        .measurementTime(TimeValue.milliseconds(CDS_TRAINING_MS))
-                        .build());
-        cdsFlags = new ArrayList<>();
-        if (Files.exists(archive)) {
-            cdsFlags.addAll(BenchmarkJvm.cdsFlags(archive));
-        }
+    /** Makes later forks and their servers start from an archive that their JVM accepts. */
+    void use(final CdsArchive archive) {
+        cdsFlags = BenchmarkJvm.cdsFlags(archive.file());
     }
 
     @Override
@@ -167,8 +137,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         final SharedFork fork = new SharedFork(ForkSharing.forks(rows, jmhByRow).get(0));
         final List<Integer> indexes =
                 fork.rows().stream().map(indexOf::applyAsInt).toList();
-        final Options options = fork.options(options(row, indexes, folder.histogramDirectory(), Optional.empty())
-                .build());
+        final Options options =
+                fork.options(options(row, indexes, Optional.empty()).build());
         final ForkOutcome outcome = JobControl.repeatIfSuspended(
                 () -> run(row, round, options, forkTimeout(row).multipliedBy(indexes.size())),
                 () -> indexes.forEach(folder::discardFork));
@@ -247,7 +217,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 slicing.warmUpSlices(),
                 slicing.slicesPerInterval(),
                 notes.directory().resolve(index + ".sock"));
-        final Options options = options(row, List.of(index), folder.histogramDirectory(), Optional.of(settings))
+        final Options options = options(row, List.of(index), Optional.of(settings))
                 .warmupIterations(slicing.warmUpSlices())
                 .warmupTime(timeValue(slicing.warmUpTime()))
                 .measurementIterations(slicing.slices())
@@ -327,6 +297,10 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                         .toArray(String[]::new))
                 .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
         row.params().forEach((name, value) -> options.param(name, value));
+        if (TransportSuites.recordsEachRoundTrip(suite)) {
+            // In sample mode, JMH would build and serialize a second histogram after each slice.
+            options.mode(Mode.AverageTime);
+        }
         if (TransportSuites.isStream(suite) && row.params().containsKey(Params.IMPAIR)) {
             options.operationsPerInvocation(1);
         }
@@ -342,10 +316,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     private ChainedOptionsBuilder options(
-            final PlannedRow row,
-            final List<Integer> indexes,
-            final Path histogramDirectory,
-            final Optional<SliceSettings> sliceSettings) {
+            final PlannedRow row, final List<Integer> indexes, final Optional<SliceSettings> sliceSettings) {
+
         final ChainedOptionsBuilder options =
                 baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, indexes.get(0), sliceSettings));
         // This profiler is added first, so that its allocations at iteration boundaries are not attributed to the
@@ -361,7 +333,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         }
         options.addProfiler(ServerProfiler.class);
         final String prefixes = indexes.stream().map(RunFolder::forkPrefix).collect(Collectors.joining(","));
-        options.addProfiler(LatencyProfiler.class, "hlog=" + histogramDirectory + ";prefix=" + prefixes);
+        options.addProfiler(LatencyProfiler.class, "hlog=" + folder.histogramDirectory() + ";prefix=" + prefixes);
         return options;
     }
 
@@ -427,6 +399,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         arguments.addAll(launch.workloadArgs());
         arguments.addAll(launch.swap().jvmOptions(classLogDirectory(row)));
         arguments.addAll(cdsFlags);
+        arguments.add(GcPauseLog.jvmOption(notes.directory()));
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
         if (launch.pluginTransport(row)
                 .filter(transport -> transport.guarantees().ioModel().isThreadConfined())

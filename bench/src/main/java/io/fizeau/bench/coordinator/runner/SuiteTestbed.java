@@ -6,6 +6,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
 
 import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
@@ -31,9 +32,6 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
-import io.fizeau.bench.suite.Suite;
-import io.fizeau.bench.suite.Suites;
-import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.transports.link.LinkControlServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,10 +47,7 @@ import java.util.function.Function;
 /** The link, the workload files and the fork runners of a plan of suites. Used by one thread. */
 final class SuiteTestbed implements Testbed {
     /** The minimum number of forks for which a CDS archive saves more time than it takes to create. */
-    private static final int MIN_FORKS_FOR_CDS = 10;
-
-    private static final List<Suite> CDS_TRAINING_SUITES =
-            List.of(TransportSuites.ROUND_TRIP, TransportSuites.OPEN_LOOP, TransportSuites.RECOVERY);
+    private static final int MIN_FORKS_FOR_CDS = 4;
 
     private final Plan plan;
     private final SuitePlan rows;
@@ -63,6 +58,7 @@ final class SuiteTestbed implements Testbed {
     private final RunLink link;
     private final WorkloadFiles workloadFiles = new WorkloadFiles();
     private final Map<String, ForkRunner> runners = new HashMap<>();
+    private Optional<CdsArchive> cdsArchive = Optional.empty(); // written by collectMetadata
 
     SuiteTestbed(
             final Plan plan,
@@ -100,6 +96,9 @@ final class SuiteTestbed implements Testbed {
     public RunMetadata collectMetadata(final ProgressListener progress, final GracefulShutdown shutdown) {
         final Experiment experiment = plan.experiment();
         final Instant startedAt = Instant.now();
+        cdsArchive = BenchProperties.cdsArchive()
+                .map(file -> new CdsArchive(file, BenchProperties.read().classPath()))
+                .filter(archive -> prepare(archive, progress));
         final BuildInfo ownBuild = BuildInfo.read(context.settings().home());
         final List<VariantEntry> entries = new ArrayList<>();
         final Map<String, MeasuredTransportEntry> transports = new LinkedHashMap<>();
@@ -154,25 +153,20 @@ final class SuiteTestbed implements Testbed {
     @Override
     public Map<String, ForkRunner> launchers(final RunFolder folder, final ProgressListener progress) {
         deployments.keySet().forEach(variant -> runners.put(variant, newRunner(variant, rows::jmh, folder)));
-        // Not every build, JDK and collector supports an archive, and all variants must start under the same
-        // conditions.
-        final ForkRunner onlyRunner = runners.get(PlannedVariant.DEFAULT.name());
-        if (onlyRunner != null && plan.schedule().forkCount() >= MIN_FORKS_FOR_CDS) {
-            cdsTrainingRow().ifPresent(row -> {
-                progress.onStep("creating a class data archive, so that forks start faster");
-                onlyRunner.archiveClasses(row);
-            });
-        }
         return runners;
     }
 
-    /** Returns the last suitable row, because an in-process transport, which loads no server classes, is usually first. */
-    private Optional<PlannedRow> cdsTrainingRow() {
-        return rows.rows().stream()
-                .filter(row -> Suites.of(row.benchmark())
-                        .filter(CDS_TRAINING_SUITES::contains)
-                        .isPresent())
-                .reduce((first, second) -> second);
+    /** Returns whether all variants can use an archive, because they must start under the same conditions. */
+    private boolean prepare(final CdsArchive archive, final ProgressListener progress) {
+        if ((plan.isSweep() || plan.schedule().forkCount() >= MIN_FORKS_FOR_CDS) && !archive.isCurrent()) {
+            progress.onStep("creating a class data archive, once per build");
+            archive.create();
+        }
+        return plan.experiment().variants().stream().allMatch(variant -> {
+            final ForkLaunch launch = deployment(variant.name()).launch();
+            final String benchmark = rows.rows(variant).get(0).benchmark();
+            return archive.isAcceptedBy(launch.java(benchmark), launch.jvmArgs(benchmark), launch.classPath());
+        });
     }
 
     @Override
@@ -197,7 +191,10 @@ final class SuiteTestbed implements Testbed {
 
     private ForkRunner newRunner(
             final String variant, final Function<PlannedRow, JmhArguments> jmh, final RunFolder folder) {
-        return new ForkRunner(jmh, folder, link, deployment(variant).launch().with(workloadFiles));
+        final ForkRunner runner =
+                new ForkRunner(jmh, folder, link, deployment(variant).launch().with(workloadFiles));
+        cdsArchive.ifPresent(runner::use);
+        return runner;
     }
 
     private Deployment deployment(final String variant) {

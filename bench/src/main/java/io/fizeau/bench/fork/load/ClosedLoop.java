@@ -167,11 +167,6 @@ public final class ClosedLoop implements AutoCloseable {
         controlChannel.ping(pauseServerCounters);
     }
 
-    /** Returns the median of the round trips recorded since the previous call, in nanoseconds; NaN if there are none. */
-    public double recentMedianNs() {
-        return serviceTimes.recentMedianNs();
-    }
-
     /**
      * Returns a copy of the round-trip times recorded since the previous call. These are service times: they omit the
      * queueing delay that a stall causes in an open loop.

@@ -215,6 +215,6 @@ public final class ResponseTracker {
 
     private static TransportException tooManyMessages() {
         return TransportException.badRequest("an iteration may have at most " + MAX_MESSAGES
-                + " messages per connection: reduce the iteration time (-r) or the rate");
+                + " messages per connection: reduce the iteration time or the rate");
     }
 }

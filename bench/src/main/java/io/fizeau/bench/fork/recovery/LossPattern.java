@@ -76,12 +76,13 @@ public enum LossPattern {
         final int packets = pattern.parsePackets(params.getOrDefault("packets", AUTO));
         final double ratePerSecond = OpenLoopParams.of(params).arrivals().ratePerSecond();
         if (ratePerSecond < MIN_RATE_PER_SECOND) {
-            throw TransportException.badRequest("a planted loss needs --rates " + MIN_RATE_PER_SECOND + " or more");
+            throw TransportException.badRequest(
+                    "a planted loss needs a rate of " + MIN_RATE_PER_SECOND + " msg/s or more");
         }
         final int intervals = pattern == REORDER ? packets : packets - 1;
         if (intervals > 0 && intervals * NS_PER_SECOND / ratePerSecond >= roundTripNs) {
             throw TransportException.badRequest("the pattern " + patternName + " spans " + intervals
-                    + " send intervals, which must be shorter than the link's RTT: raise --rates or the delay, or select"
+                    + " send intervals, which must be shorter than the link's RTT: raise the rate or the delay, or select"
                     + " -p pattern=gap,tail");
         }
     }

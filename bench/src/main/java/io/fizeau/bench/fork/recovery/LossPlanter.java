@@ -189,7 +189,7 @@ public final class LossPlanter {
         }
         throw failure(String.format(
                 Locale.ROOT,
-                "even without loss, the latency at %.0f msg/s stays above that of a single message: lower --rates, or use only -p pattern=tail",
+                "even without loss, the latency at %.0f msg/s stays above that of a single message: lower the rate, or use only -p pattern=tail",
                 loop.ratePerSecond()));
     }
 

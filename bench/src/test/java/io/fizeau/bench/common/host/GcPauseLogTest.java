@@ -2,12 +2,30 @@ package io.fizeau.bench.common.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.transports.link.JvmCommand;
+import io.fizeau.transports.link.namespace.SystemCommand;
+import io.fizeau.transports.link.namespace.SystemCommandResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class GcPauseLogTest {
     @Test
-    void shouldReportAPauseOnTheClockOfNanoTime() {
+    void shouldReportAPauseOnTheClockOfNanoTime(@TempDir Path parent) throws Exception {
+        String option = GcPauseLog.jvmOption(Files.createDirectory(parent.resolve("a b:c")));
+        JvmCommand jvm = new JvmCommand(
+                System.getProperty("java.home"), System.getProperty("java.class.path"), "", List.of(option));
+
+        SystemCommandResult result = SystemCommand.run(jvm.commandLine(GcPauseLogTest.class, List.of()), "");
+
+        assertThat(result.isSuccess()).as(result.output()).isTrue();
+        assertThat(jvm.portable().options()).as("the options of another host").isEmpty();
+    }
+
+    public static void main(String[] arguments) {
         GcPauseLog.drain();
         long beforeNs = System.nanoTime();
         System.gc();

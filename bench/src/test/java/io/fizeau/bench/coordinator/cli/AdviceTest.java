@@ -60,6 +60,8 @@ class AdviceTest {
                 BENCH + "coordinator/runfolder | RUN SWEEP JAR | ''",
                 BENCH + "common | RUN SWEEP PLAIN | ''",
                 BENCH + "suite | RUN | ''",
+                // That of Docker.
+                BENCH + "fork | RUN SWEEP | --shm-size",
                 // Those of prlimit.
                 "studies/consensus/src/main | RUN SWEEP | --pid --fsize",
                 "studies/scale/src/main | RUN SWEEP | ''",

@@ -94,11 +94,21 @@ class LauncherIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"run", "sweep", "serve", "doctor", "check"})
+    @ValueSource(strings = {"serve", "doctor", "check"})
     void shouldSetNoTuningFlagsForACommandThatMeasures(String command) throws IOException, InterruptedException {
         ShellResult result = sh(Map.of(), "tree/fizeau " + command);
 
         assertThat(result.out()).as(result.err()).contains("--add-opens").doesNotContain(" -X");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "sweep"})
+    void shouldKeepTheArchiveOfAReleaseOutOfTheCurrentDirectory(String command)
+            throws IOException, InterruptedException {
+        assertThat(sh(Map.of("XDG_CACHE_HOME", "/cache"), "tree/fizeau " + command)
+                        .out())
+                .contains("-XX:TieredStopAtLevel=1", "-Dfizeau.cds=/cache/fizeau/")
+                .doesNotContain("SharedArchiveFile");
     }
 
     @Test

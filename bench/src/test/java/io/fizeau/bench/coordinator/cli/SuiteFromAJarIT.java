@@ -66,8 +66,7 @@ class SuiteFromAJarIT {
                             Path.of("target/benchmarks.jar").toAbsolutePath().toString());
                     return new ProcessBuilder(command);
                 },
-                ("run --plugin " + plugin() + " --transports inproc --rounds " + rounds
-                                + " -- -wi 1 -w 50ms -r 50ms")
+                ("run --plugin " + plugin() + " --transports inproc --rounds " + rounds + " -- -wi 1 -w 50ms -r 50ms")
                         .split(" "));
     }
 

@@ -75,9 +75,7 @@ class SweepCommandIT {
     }
 
     private FizeauProcess sweep(String... more) throws IOException {
-        String[] arguments = {
-            "sweep", "--transports", "inproc", "--server", "thread", "--from", "2k", "--seed", "1"
-        };
+        String[] arguments = {"sweep", "--transports", "inproc", "--server", "thread", "--from", "2k", "--seed", "1"};
         return FizeauProcess.start(
                 home, Stream.concat(Stream.of(arguments), Stream.of(more)).toArray(String[]::new));
     }

@@ -97,8 +97,7 @@ class WorkloadIT {
 
     private Row run(List<String> jvmFlags, String arguments, String... jmhArguments)
             throws IOException, InterruptedException {
-        String command =
-                "run --rounds 1 " + arguments + " -- -wi 1 -w 300ms " + String.join(" ", jmhArguments);
+        String command = "run --rounds 1 " + arguments + " -- -wi 1 -w 300ms " + String.join(" ", jmhArguments);
         try (FizeauProcess fizeau =
                 FizeauProcess.start(home, jvmFlags, command.strip().split(" "))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();

@@ -44,13 +44,19 @@ class ForkRunnerIT {
         ForkLaunch build =
                 new ForkLaunch("", List.of("-Xlog:class+load"), JAR.toString(), "", BenchmarkEntries.installed());
         try (ForkRunner runner = new ForkRunner(any -> jmh, folder, UnimpairedRunLink.LOOPBACK, build)) {
-            runner.archiveClasses(row);
-            assertThat(Files.readString(folder.jmhLog())).doesNotContain("TcpNioTransport source: shared");
-            assertThat(folder.histogramDirectory())
-                    .as("the training fork leaves no histograms")
-                    .satisfiesAnyOf(
-                            path -> assertThat(path).doesNotExist(),
-                            path -> assertThat(path).isEmptyDirectory());
+            CdsArchive archive = new CdsArchive(directory.resolve("cache/classes.jsa"), JAR.toString());
+            assertThat(archive.isCurrent()).isFalse();
+            archive.create();
+            assertThat(archive.isCurrent()).isTrue();
+            Path otherBuild = Files.copy(JAR, directory.resolve("other.jar"));
+            assertThat(new CdsArchive(archive.file(), otherBuild.toString()).isCurrent())
+                    .isFalse();
+            for (String option : List.of("-XX:+UseZGC", "-Xshare:off")) {
+                assertThat(archive.isAcceptedBy(build.java(row.benchmark()), List.of(option), JAR.toString()))
+                        .as(option)
+                        .isFalse();
+            }
+            runner.use(archive);
 
             ForkOutcome outcome = runner.run(row, 0, 0);
 

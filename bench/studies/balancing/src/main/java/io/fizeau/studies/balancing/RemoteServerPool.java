@@ -1,6 +1,6 @@
 package io.fizeau.studies.balancing;
 
-import io.fizeau.bench.server.JsonLine;
+import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;

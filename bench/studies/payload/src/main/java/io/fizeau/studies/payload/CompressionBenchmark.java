@@ -113,16 +113,17 @@ public class CompressionBenchmark extends ClientServerBenchmark {
         try {
             compressedFixture = open(transport);
             link = compressedFixture
+                    .network()
                     .link()
                     .orElseThrow(() -> TransportException.badRequest("compression is measured over links of different"
                             + " bandwidth: start it with ./fizeau run --suites compression"));
-            uncompressedStream = uncompressedFixture.connectStream();
-            compressedStream = compressedFixture.connectStream();
+            uncompressedStream = uncompressedFixture.client().connectStream();
+            compressedStream = compressedFixture.client().connectStream();
         } catch (final RuntimeException | Error e) {
             close();
             throw e;
         }
-        if (compressedFixture.workload().samples().isEmpty()) {
+        if (compressedFixture.client().workload().samples().isEmpty()) {
             uncompressedStream.setContents(payloads(messageBytes));
             compressedStream.setContents(payloads(messageBytes));
         }
@@ -130,7 +131,8 @@ public class CompressionBenchmark extends ClientServerBenchmark {
 
     /** Returns generated data, or chunks that are spread evenly over the user's samples. */
     private List<byte[]> payloads(final int bytes) {
-        final Optional<SamplePayload> samples = compressedFixture.workload().samples();
+        final Optional<SamplePayload> samples =
+                compressedFixture.client().workload().samples();
         return IntStream.range(0, PAYLOAD_COUNT)
                 .mapToObj(index -> samples.map(all -> all.chunk(all.lengthBytes() / PAYLOAD_COUNT * index, bytes))
                         .orElseGet(() -> SampleData.generate(data, bytes, index)))
@@ -149,18 +151,18 @@ public class CompressionBenchmark extends ClientServerBenchmark {
                 () -> compressedStream.begin(MessageCheck.SEQUENCE), this::oneWay, compressedStream::endPhase);
         compressedStream.begin(MessageCheck.SEQUENCE);
 
-        compressedFixture.beginIteration();
+        compressedFixture.startMeters();
     }
 
     /** Waits for in-flight messages and, in measurement iterations, searches for the break-even bandwidth. */
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams params) {
         final PhaseCounts counts = compressedStream.endPhase();
-        compressedFixture.stopMeter();
-        final List<SecondaryMetric> costMetrics = compressedFixture.costMetrics(counts.received(), Double.NaN);
+        compressedFixture.stopMeters();
+        final List<SecondaryMetric> costMetrics = compressedFixture.report(counts.received(), Double.NaN);
         final double ratio = (double) counts.received()
                 * messageBytes
-                / compressedFixture.protocolCounts().wireBytes();
+                / compressedFixture.meters().traffic().counts().wireBytes();
         final LayerTimes times =
                 LayerTimes.measure(Transports.installed().resolve(transport), this::payloads, messageBytes);
         // Without a transform, only the wire shows what the layers save.
@@ -182,7 +184,6 @@ public class CompressionBenchmark extends ClientServerBenchmark {
                         SecondaryMetric.mean("compression:latencyBreakEven", latencyMbit, "Mbit/s"),
                         SecondaryMetric.mean(PayloadSuites.BREAK_EVEN, breakEvenMbit)))
                 .publish();
-        compressedFixture.endIteration();
     }
 
     private static double toMbitPerSecond(final double bytes, final double ns) {

@@ -18,7 +18,8 @@ public final class ConnectionSetupTrial extends Trial {
 
     private ConnectionSetupTrial(final BenchmarkFixture fixture, final int concurrentSetups) {
         super(fixture);
-        this.setupLoad = fixture.register(new ConnectionSetupLoad(fixture.clientContext(1), concurrentSetups));
+        this.setupLoad =
+                fixture.register(new ConnectionSetupLoad(fixture.client().context(1), concurrentSetups));
         setupLoad.advance(VERIFIED_CONNECTIONS);
     }
 
@@ -37,9 +38,9 @@ public final class ConnectionSetupTrial extends Trial {
 
     @Override
     public void beginIteration() {
-        fixture.warmUp(setupLoad::reset, () -> setupLoad.advance(1), () -> {});
+        fixture.warmUp(setupLoad::reset, () -> setupLoad.advance(1), () -> {}, 0);
         setupLoad.reset();
-        fixture.beginIteration();
+        fixture.startMeters();
     }
 
     /**
@@ -54,12 +55,11 @@ public final class ConnectionSetupTrial extends Trial {
 
     @Override
     public void endIteration() {
-        fixture.stopMeter();
+        fixture.stopMeters();
         final LatencyDistribution firstResponseTimes = setupLoad.drainFirstResponseTimes();
-        IterationMetrics.ofClosedLoop(firstResponseTimes, fixture.costMetrics(firstResponseTimes.count(), Double.NaN))
+        IterationMetrics.ofClosedLoop(firstResponseTimes, fixture.report(firstResponseTimes.count(), Double.NaN))
                 .with(CONNECT_TIME_LABEL, setupLoad.drainConnectTimes())
                 .publish();
-        fixture.endIteration();
     }
 
     @Override

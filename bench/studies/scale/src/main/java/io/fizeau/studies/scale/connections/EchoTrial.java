@@ -34,14 +34,16 @@ public final class EchoTrial extends Trial {
 
     private EchoTrial(final BenchmarkFixture fixture, final int connections, final int threadCount) {
         super(fixture);
-        final ClientContext context = fixture.clientContext(threadCount);
+        final ClientContext context = fixture.client().context(threadCount);
         final List<ClientContext> contexts = new ArrayList<>(List.of(context));
         for (int i = 1; i < threadCount; i++) {
-            contexts.add(context.withNode(fixture.openNode()));
+            contexts.add(context.withNode(fixture.client().openNode(fixture.transport())));
         }
-        this.echoLoad = fixture.register(new MultiConnectionEchoLoad(contexts, fixture.threads()));
-        this.verifiedPerConnection = fixture.verifiedMessages(Math.max(1, TOTAL_VERIFIED_MESSAGES / connections));
-        echoLoad.verify(fixture.verifiedMessages(VERIFIED_MESSAGES));
+        this.echoLoad = fixture.register(
+                new MultiConnectionEchoLoad(contexts, fixture.client().threads()));
+        this.verifiedPerConnection =
+                fixture.network().verifiedMessages(Math.max(1, TOTAL_VERIFIED_MESSAGES / connections));
+        echoLoad.verify(fixture.network().verifiedMessages(VERIFIED_MESSAGES));
         prime();
         final int initialConnections = echoLoad.connectionCount();
         final MemoryGrowth growth = new MemoryGrowth(fixture.server());
@@ -97,9 +99,9 @@ public final class EchoTrial extends Trial {
 
     @Override
     public void beginIteration() {
-        fixture.warmUp(this::beginUnrecorded, () -> echoLoad.advance(1), this::endUnrecorded);
+        fixture.warmUp(this::beginUnrecorded, () -> echoLoad.advance(1), this::endUnrecorded, 0);
         echoLoad.begin(MessageCheck.SEQUENCE);
-        fixture.beginIteration();
+        fixture.startMeters();
         echoLoad.start();
     }
 
@@ -115,15 +117,13 @@ public final class EchoTrial extends Trial {
     @Override
     public void endIteration() {
         echoLoad.finish();
-        fixture.stopMeter();
+        fixture.stopMeters();
         final PhaseCounts counts = echoLoad.counts();
-        fixture.recountServerMessages();
+        fixture.meters().recountServerMessages();
         final LatencyDistribution serviceTimes = echoLoad.drainServiceTimes();
-        IterationMetrics.ofClosedLoop(
-                        serviceTimes, fixture.costMetrics(counts.received(), echoLoad.usefulPollFraction()))
+        IterationMetrics.ofClosedLoop(serviceTimes, fixture.report(counts.received(), echoLoad.usefulPollFraction()))
                 .with(memoryMetrics)
                 .publish();
-        fixture.endIteration();
     }
 
     @Override

@@ -45,7 +45,8 @@ public final class FanOutTrial extends Trial {
         super(fixture);
         this.params = params;
         this.messageBytes = messageBytes;
-        if (fixture.link().isEmpty() && (params.pattern().isPresent() || params.hop() != ImpairedHop.SHARED)) {
+        if (fixture.network().link().isEmpty()
+                && (params.pattern().isPresent() || params.hop() != ImpairedHop.SHARED)) {
             throw TransportException.badRequest(
                     "pattern and impaired need an emulated link: use ./fizeau run --impair ...");
         }
@@ -54,28 +55,29 @@ public final class FanOutTrial extends Trial {
         this.sharesThread = !network.publisher().usesInternalThreads() && settings.receiverCount() > 1;
         this.load = new FanOutLoad(network, settings, maxIterationSeconds);
         fixture.register(load);
-        fixture.setIdlePoll(load::keepAlive);
+        fixture.client().setIdlePoll(load::keepAlive);
         if (params.hop() == ImpairedHop.ONE) {
-            fixture.excludeLinkFromDiagnosis();
+            fixture.meters().traffic().excludeLinkFromDiagnosis();
         }
         this.senderMeter = new SenderMeter(fixture, load, messageBytes);
-        this.lossMeter = fixture.link().map(link -> new LossMeter(fixture, link, load.observedStream()));
+        this.lossMeter = fixture.network().link().map(link -> new LossMeter(fixture, link, load.observedStream()));
         verify();
     }
 
     /** The publisher connects to the server's own address, so its hop bypasses an emulated link. */
     private FanOutNetwork network(final FanOutSettings settings) {
         final Address server = fixture.server().address();
-        final List<String> hosts = fixture.link()
+        final List<String> hosts = fixture.network()
+                .link()
                 .map(link -> link.fanOut(settings.receiverCount(), settings.hop()))
                 .orElse(List.of());
         final ConfiguredTransport subscriberTransport =
                 Transports.installed().resolve(FanOutParams.withoutDriverThreads(fixture.transport()));
         return new FanOutNetwork(
-                fixture.scheduledClientContext(params.publisher()).withAddress(server),
+                fixture.client().scheduledContext(params.publisher()).withAddress(server),
                 index -> hosts.isEmpty() ? server : new HostPort(hosts.get(index), ((HostPort) server).port()),
                 params.hasDriverPerSubscriber(fixture.transport())
-                        ? Optional.of(() -> fixture.openNode(subscriberTransport))
+                        ? Optional.of(() -> fixture.client().openNode(subscriberTransport))
                         : Optional.empty());
     }
 
@@ -98,7 +100,7 @@ public final class FanOutTrial extends Trial {
         fixture.warmUp(this::beginWarmUpWindow, () -> load.publishEarly() + 1, load::discard, minWarmUpNs);
         load.begin(MessageCheck.SEQUENCE);
         lossMeter.ifPresent(LossMeter::beginIteration);
-        fixture.beginIteration();
+        fixture.startMeters();
     }
 
     private void beginWarmUpWindow() {
@@ -117,11 +119,11 @@ public final class FanOutTrial extends Trial {
     @Override
     public void endIteration() {
         load.finish();
-        fixture.stopMeter();
+        fixture.stopMeters();
         final FanOutReport report = load.report();
-        fixture.recountServerMessages();
-        report.deliveryFault().map(ForkFinding::deliveryFault).ifPresent(fixture.report()::add);
-        final List<SecondaryMetric> costs = fixture.costMetrics(report.counts().accepted(), Double.NaN);
+        fixture.meters().recountServerMessages();
+        report.deliveryFault().map(ForkFinding::deliveryFault).ifPresent(fixture.notes()::add);
+        final List<SecondaryMetric> costs = fixture.report(report.counts().accepted(), Double.NaN);
         final Optional<BadSubscriberEffect> effect = report.bad()
                 .map(bad -> BadSubscriberEffect.of(params, fixture.transport().guarantees(), report, bad, costs));
         final IterationMetrics metrics = IterationMetrics.ofOpenLoop(report.lastCopy(), costs)
@@ -136,12 +138,11 @@ public final class FanOutTrial extends Trial {
                                 effect.map(BadSubscriberEffect::deliveredPerSecond)
                                         .orElse(report.deliveredPerSecond()))))
                 .with(senderMeter.metrics(report))
-                .with(fixture.saturationMetrics(report.lastCopy()))
+                .with(fixture.meters().traffic().saturationMetrics(report.lastCopy()))
                 .with(effect.map(BadSubscriberEffect::metrics).orElse(List.of()));
         if (isMeasuring) {
-            effect.ifPresent(found -> found.findings().forEach(fixture.report()::add));
+            effect.ifPresent(found -> found.findings().forEach(fixture.notes()::add));
         }
-        fixture.endIteration();
         metrics.with(lossMeter
                         .filter(meter -> isMeasuring)
                         .map(meter -> lossMetrics(meter, report))
@@ -176,6 +177,6 @@ public final class FanOutTrial extends Trial {
 
     @Override
     protected void verify() {
-        load.verify(fixture.verifiedMessages(VERIFIED_MESSAGES));
+        load.verify(fixture.network().verifiedMessages(VERIFIED_MESSAGES));
     }
 }

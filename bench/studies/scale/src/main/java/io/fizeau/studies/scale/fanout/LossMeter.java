@@ -54,17 +54,19 @@ final class LossMeter {
                                 messages, link.lossTimesNs(messages.get(0).intendedNs()))
                         : Double.NaN,
                 lostPackets(),
-                fixture.protocolCounts());
+                fixture.meters().traffic().counts());
     }
 
     /** Plants losses in phases of their own, and returns their metrics. */
     List<SecondaryMetric> plant(
             final LossPattern pattern, final int packets, final int messageBytes, final long deadlineNs) {
-        final LossPlanter planter =
-                new LossPlanter(stream, link, messageBytes, fixture.impairment().jitterNs(), deadlineNs);
+        final LossPlanter planter = new LossPlanter(
+                stream, link, messageBytes, fixture.network().impairment().jitterNs(), deadlineNs);
         final long[] timesNs = new long[PLANTED_LOSSES];
-        final ProtocolCounts counts = fixture.count(
-                () -> Arrays.setAll(timesNs, index -> planter.measure(pattern, packets).timeNs()));
+        final ProtocolCounts counts = fixture.meters()
+                .traffic()
+                .count(() -> Arrays.setAll(
+                        timesNs, index -> planter.measure(pattern, packets).timeNs()));
         return metrics(
                 median(LongStream.of(timesNs)),
                 pattern == LossPattern.REORDER ? PLANTED_LOSSES : lostPackets(),
@@ -98,12 +100,12 @@ final class LossMeter {
     }
 
     private double lostPackets() {
-        return fixture.linkMeter().orElseThrow().increase(FanOutCounters.LOST_DATA_PACKETS);
+        return fixture.meters().traffic().link().orElseThrow().increase(FanOutCounters.LOST_DATA_PACKETS);
     }
 
     private List<SecondaryMetric> metrics(final double recoveryNs, final double losses, final ProtocolCounts counts) {
-        final double retransmissions = fixture.protocolCounters().protocol() == WireProtocol.AERON
-                ? fixture.linkMeter().orElseThrow().increase(FanOutCounters.AERON_RETRANSMISSIONS)
+        final double retransmissions = fixture.meters().traffic().protocol() == WireProtocol.AERON
+                ? fixture.meters().traffic().link().orElseThrow().increase(FanOutCounters.AERON_RETRANSMISSIONS)
                 : counts.retransmissions();
         return List.of(
                 SecondaryMetric.mean(FanOutMetrics.RECOVERY_TIME, recoveryNs),

@@ -30,18 +30,21 @@ final class SenderMeter {
     SenderMeter(final BenchmarkFixture fixture, final FanOutLoad load, final int messageBytes) {
         this.fixture = fixture;
         final int count = Math.min(MAX_CALIBRATION_MESSAGES, 1 + CALIBRATION_BYTES / messageBytes);
-        this.publisherBytes = fixture.link().isPresent()
+        this.publisherBytes = fixture.network().link().isPresent()
                 ? 0
-                : payloadBytes(fixture.count(() -> load.sendToServerOnly(count))) / count;
+                : payloadBytes(fixture.meters().traffic().count(() -> load.sendToServerOnly(count))) / count;
     }
 
     /** Returns the metrics of the iteration whose meter has stopped. */
     List<SecondaryMetric> metrics(final FanOutReport report) {
-        final double bytes = fixture.linkMeter()
+        final double bytes = fixture.meters()
+                .traffic()
+                .link()
                 .map(link -> link.increase(FanOutCounters.PAYLOAD_BYTES))
-                .orElseGet(() -> payloadBytes(fixture.protocolCounts())
+                .orElseGet(() -> payloadBytes(fixture.meters().traffic().counts())
                         - publisherBytes * report.counts().accepted());
-        final double cpuNs = fixture.serverStatistics().map(this::workNs).orElse(Double.NaN);
+        final double cpuNs =
+                fixture.meters().serverStatistics().map(this::workNs).orElse(Double.NaN);
         final long messages = Math.max(1, report.forwarded());
         return List.of(
                 SecondaryMetric.mean(FanOutMetrics.SENDER_CPU, cpuNs / messages),
@@ -67,7 +70,7 @@ final class SenderMeter {
         final boolean hasTimestamps = !HostFiles.ofThisHost()
                 .readText("/proc/sys/net/ipv4/tcp_timestamps")
                 .equals("0");
-        final int headerBytes = fixture.protocolCounters().protocol() == WireProtocol.TCP
+        final int headerBytes = fixture.meters().traffic().protocol() == WireProtocol.TCP
                 ? TCP_HEADERS_BYTES + (hasTimestamps ? TCP_TIMESTAMP_BYTES : 0)
                 : UDP_HEADERS_BYTES;
         return counts.wireBytes() - headerBytes * counts.packets();

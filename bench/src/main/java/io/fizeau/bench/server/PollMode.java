@@ -1,0 +1,13 @@
+package io.fizeau.bench.server;
+
+/** How a server's thread polls. */
+public enum PollMode {
+    /** With its own idle strategy. */
+    MEASUREMENT,
+
+    /** Likewise, but it runs its periodic duties at a high rate, so that the JIT compiles them before the measurement. */
+    WARM_UP,
+
+    /** It sleeps between its polls, which leaves its CPU to the JIT compilers. */
+    SLEEP
+}
