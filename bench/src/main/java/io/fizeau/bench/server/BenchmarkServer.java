@@ -1,5 +1,6 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.host.HeapWarmUp;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.profile.ProcessProfile;
@@ -55,6 +56,14 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
 
     /** Sets how the server polls. May block. */
     default void setPollMode(final PollMode mode) {}
+
+    /** Calls {@link HeapWarmUp#observe()} in the server's process, if it has its own. May block. */
+    default void observeHeap() {}
+
+    /** Calls {@link HeapWarmUp#step()} in the server's process, if it has its own, and otherwise returns false. May block. */
+    default boolean warmUpHeap() {
+        return false;
+    }
 
     /** Returns the serving thread's stalls since the previous call, or empty if it does not detect them. May block. */
     default Optional<StallLog> drainStalls() {

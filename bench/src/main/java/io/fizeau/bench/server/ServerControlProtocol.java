@@ -2,6 +2,7 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.host.ChildProcessCpu;
 import io.fizeau.bench.common.host.GcPauseLog;
+import io.fizeau.bench.common.host.HeapWarmUp;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
@@ -48,6 +49,8 @@ public final class ServerControlProtocol {
     static final String CHILD_CPU = "child-cpu";
     static final String NOTES = "notes";
     static final String POLL_MODE = "poll-mode=";
+    static final String OBSERVE_HEAP = "observe-heap";
+    static final String WARM_UP_HEAP = "warm-up-heap";
     static final String MEMORY = "memory";
     static final String PROFILE_RESUME = "profile-resume";
     static final String PROFILE_PAUSE = "profile-pause";
@@ -84,14 +87,18 @@ public final class ServerControlProtocol {
         writeLine(out, LISTENING + server.address().text());
         server.notes().forEach((name, value) -> writeLine(out, NOTE + name + '=' + value));
         writeLine(out, READY);
+        final HeapWarmUp heap = new HeapWarmUp();
         final BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         for (String command = reader.readLine(); command != null; command = reader.readLine()) {
-            writeLine(out, command + ' ' + respond(command, server, profiler));
+            writeLine(out, command + ' ' + respond(command, server, heap, profiler));
         }
     }
 
     private static String respond(
-            final String command, final BenchmarkServer server, final Optional<ProcessProfiler> profiler) {
+            final String command,
+            final BenchmarkServer server,
+            final HeapWarmUp heap,
+            final Optional<ProcessProfiler> profiler) {
         if (command.startsWith(POLL_MODE)) {
             server.setPollMode(PollMode.valueOf(command.substring(POLL_MODE.length())));
             return "";
@@ -106,6 +113,11 @@ public final class ServerControlProtocol {
             case MANIFEST -> JsonLine.format(JvmManifest.read());
             case COUNTERS -> CounterLine.format(DatagramCounterSource.processTotals());
 
+            case OBSERVE_HEAP -> {
+                heap.observe();
+                yield "";
+            }
+            case WARM_UP_HEAP -> Boolean.toString(heap.step());
             case STALLS -> server.drainStalls().map(StallLog::encode).orElse("");
             case GC_PAUSES ->
                 LongStream.of(GcPauseLog.drain()).mapToObj(Long::toString).collect(Collectors.joining(" "));

@@ -178,6 +178,18 @@ public final class ServerProcess implements BenchmarkServer {
     }
 
     @Override
+    public synchronized void observeHeap() {
+        request(ServerControlProtocol.OBSERVE_HEAP);
+    }
+
+    @Override
+    public synchronized boolean warmUpHeap() {
+        return request(ServerControlProtocol.WARM_UP_HEAP)
+                .map(Boolean::parseBoolean)
+                .orElse(false);
+    }
+
+    @Override
     public synchronized Optional<StallLog> drainStalls() {
         return request(ServerControlProtocol.STALLS)
                 .filter(line -> !line.isEmpty())
