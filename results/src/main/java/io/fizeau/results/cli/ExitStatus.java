@@ -24,7 +24,7 @@ public final class ExitStatus {
     /** The command line or an input file cannot be used. */
     public static final int BAD_INPUT = 2;
 
-    /** A row is invalid and the user passed {@code --strict}, or a gate or a requirement is undecided. */
+    /** {@code --strict} found an invalid row or missing rounds, or a gate or a requirement is undecided. */
     public static final int INVALID = 3;
 
     /** An I/O error, such as a full disk, stopped the command. Earlier results are kept. */
@@ -91,7 +91,9 @@ public final class ExitStatus {
     private static boolean isValid(final Run run) {
         return run.manifest().sweep().isPresent()
                 ? SweepTable.of(run).isValid()
-                : run.rows().stream().allMatch(row -> Validity.of(run, row).isValid());
+                : !run.manifest().lacksRounds()
+                        && run.rows().stream()
+                                .allMatch(row -> Validity.of(run, row).isValid());
     }
 
     /** Returns the lines that describe the statuses in the help text. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -79,7 +80,14 @@ public final class RunComparisons {
                             ? base.label() + " and " + candidate.label() + ": contain nothing that can be compared"
                             : errors.get(0));
         }
-        return new RunComparison(base, candidate, design, comparisons, differences(base, candidate), errors);
+        // A user may have interrupted a run because of what it showed.
+        final List<MetricComparison> reported =
+                runs.stream().anyMatch(run -> run.manifest().lacksRounds())
+                        ? comparisons.stream()
+                                .map(comparison -> comparison.withVerdictOf(Optional.empty()))
+                                .toList()
+                        : comparisons;
+        return new RunComparison(base, candidate, design, reported, differences(base, candidate), errors);
     }
 
     private static ComparisonDesign design(final ComparisonSide base, final ComparisonSide candidate) {

@@ -22,6 +22,10 @@ public final class WarmUpMetrics {
     public static final String SPEED_UP = "warmup:speedUp";
 
     private static final double MAX_JIT_FRACTION = 0.05;
+
+    /** Busier compilers have a backlog. The score then moves in steps, and a short measurement may lie between two. */
+    private static final double BACKLOG_JIT_FRACTION = 0.2;
+
     private static final double MAX_DRIFT = 1.1;
 
     /** The host's speed drifts too, but not in the same direction in most of several forks. */
@@ -31,12 +35,16 @@ public final class WarmUpMetrics {
 
     /**
      * Returns whether at least half of the forks were measured before their warm-up reached a steady state. Fewer such
-     * forks mostly widen the confidence interval. A fork without warm-up metrics counts as settled.
+     * forks mostly widen the confidence interval. A fork without warm-up metrics counts as settled. A score that
+     * improved in three quarters of the forks is unsettled whatever the compilers did.
      */
     public static boolean isUnsettled(final List<ForkResult> forks) {
         final long unsettledCount =
                 forks.stream().filter(WarmUpMetrics::isUnsettled).count();
-        return unsettledCount > 0 && 2 * unsettledCount >= forks.size();
+        final long improvingCount = forks.stream()
+                .filter(fork -> ForkMetrics.secondary(fork, SPEED_UP) > MAX_DRIFT)
+                .count();
+        return (unsettledCount > 0 && 2 * unsettledCount >= forks.size()) || isMost(improvingCount, forks);
     }
 
     /** Returns whether the score rose during the measurement of three quarters of the forks, or fell in as many. */
@@ -47,16 +55,21 @@ public final class WarmUpMetrics {
         final long count = Math.max(
                 Arrays.stream(drifts).filter(drift -> drift > MAX_DRIFT).count(),
                 Arrays.stream(drifts).filter(drift -> drift < 1 / MAX_DRIFT).count());
+        return isMost(count, forks);
+    }
+
+    private static boolean isMost(final long count, final List<ForkResult> forks) {
         return count >= MIN_DRIFTING_FORKS && 4 * count >= 3L * forks.size();
     }
 
     private static boolean isUnsettled(final ForkResult fork) {
-        // Faster code cannot send more than a full link carries.
-        return !LinkLoad.of(fork).isFull()
-                && isUnsettled(
-                        ForkMetrics.secondary(fork, TIMED_OUT),
-                        ForkMetrics.secondary(fork, JIT),
-                        ForkMetrics.secondary(fork, SPEED_UP));
+        // Faster code cannot send more than a full link carries. A slow link also prolongs compilation.
+        final LinkLoad link = LinkLoad.of(fork);
+        final double speedUp = ForkMetrics.secondary(fork, SPEED_UP);
+        if (link.isFull() || (link.get(LinkLoad.UTILIZATION) >= 0 && speedUp <= MAX_DRIFT)) {
+            return false;
+        }
+        return isUnsettled(ForkMetrics.secondary(fork, TIMED_OUT), ForkMetrics.secondary(fork, JIT), speedUp);
     }
 
     /**
@@ -64,7 +77,7 @@ public final class WarmUpMetrics {
      * a fork's score. The host's speed alone also changes a score. NaN stands for an unknown value.
      */
     public static boolean isUnsettled(final double timedOut, final double jitFraction, final double speedUp) {
-        final boolean isKnownToBeSteady = speedUp <= MAX_DRIFT;
+        final boolean isKnownToBeSteady = speedUp <= MAX_DRIFT && !(jitFraction > BACKLOG_JIT_FRACTION);
         return (timedOut > 0 || jitFraction > MAX_JIT_FRACTION) && !isKnownToBeSteady;
     }
 }

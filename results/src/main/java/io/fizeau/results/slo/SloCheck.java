@@ -43,6 +43,9 @@ public record SloCheck(SloVerdict verdict, String reason) {
         if (!missingGuarantees.isEmpty()) {
             return fails("does not guarantee " + String.join(", ", missingGuarantees));
         }
+        if (evaluation.run().manifest().lacksRounds()) {
+            return undecided("the run is incomplete");
+        }
         final Validity validity = evaluation.validity(member);
         final SloCheck forks = ofForks(member.row(), limits);
         // A missed rate or lost messages invalidate a row's latencies, but they are a result of the transport.

@@ -12,6 +12,7 @@ import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.SuiteColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -79,6 +80,11 @@ public final class ProvisionalText {
                     + (ratio.isEmpty() ? "" : " (" + ratio + ')'));
         }
         final String title = run.manifest().isJarRun() ? new JarRows(run).name(keys.get(0)) : scenario.fullTitle();
-        return Document.joinNonEmpty(", ", title, metric.label()) + " so far: " + rows;
+        final String heading = SuiteTable.columns(evaluation, List.of(scenario), false).stream()
+                .filter(column -> column.metrics().equals(List.of(metric)))
+                .map(SuiteColumn::heading)
+                .findFirst()
+                .orElse(metric.label());
+        return Document.joinNonEmpty(", ", title, heading) + " so far: " + rows;
     }
 }

@@ -96,9 +96,16 @@ class OpenLoopResultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 0.6, 1.02, false", "1, 0, 1.3, true", "0, 0.6, 1.3, true", "0, 0.01, 1.3, false"})
-    void shouldWarnOfTheWarmUpOnlyIfCompilationStillImprovedTheScore(
-            final double timedOut, final double jit, final double speedUp, final boolean isWarned) {
+    @CsvSource({
+        "1, 0.1, 1.02, 4, false",
+        "0, 0.5, 1.02, 4, true",
+        "1, 0, 1.3, 2, true",
+        "0, 0.1, 1.3, 2, true",
+        "0, 0.01, 1.3, 2, false",
+        "0, 0.01, 1.3, 4, true"
+    })
+    void shouldWarnOfTheWarmUpOnlyIfTheScoreStillImproved(
+            final double timedOut, final double jit, final double speedUp, final int rounds, final boolean isWarned) {
         row(
                 "udp",
                 round -> Map.of(
@@ -109,10 +116,23 @@ class OpenLoopResultsTest {
                         WarmUpMetrics.JIT,
                         jit,
                         WarmUpMetrics.SPEED_UP,
-                        speedUp));
+                        round < rounds ? speedUp : 1));
 
         assertThat(execute("show", builder.write(), "--full").contains("not settled"))
                 .isEqualTo(isWarned);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--strict", "--slo=p50=1s"})
+    void shouldNotPassACheckWithoutAllRounds(final String option) {
+        builder.transport("a", "spinning").closed(0, "a", 10_000).closed(1, "a", 10_000);
+        final String run =
+                builder.incomplete("interrupted").rounds(9, 2).write().toString();
+
+        assertThat(ResultsCommand.commandLine()
+                        .setOut(new PrintWriter(new StringWriter()))
+                        .execute("show", run, option))
+                .isEqualTo(ExitStatus.INVALID);
     }
 
     @Test
