@@ -75,7 +75,7 @@ public final class Engine {
         final Predicate<PlannedRow> isNeeded = row -> !isAbandoned(row)
                 && sequentialStop.map(stop -> stop.needsMoreRounds(row)).orElse(true);
         int rounds = schedule.rounds();
-        int plannedForks = schedule.forkCount();
+        int finishedRounds = 0;
         Duration recordedTime = Duration.ZERO;
         sequentialStop.ifPresent(stop -> writer.onStoppingStatus(stop.status(), schedule.rounds()));
         for (int round = 0; round < rounds && !isStopped() && !areAllAbandoned(); round++) {
@@ -87,15 +87,16 @@ public final class Engine {
                 writer.onStoppingStatus(stop.status(), rounds);
             }
             if (!isStopped()) {
-                final Map<PlannedRow, Integer> remainingForks = remainingForks(isNeeded, round + 1, rounds);
-                plannedForks = remainingForks.values().stream().reduce(writer.forkCount(), Integer::sum);
-                progress.onRoundEnd(rounds, remainingForks);
+                finishedRounds++;
+                progress.onRoundEnd(rounds, remainingForks(isNeeded, finishedRounds, rounds));
             }
         }
         scenarioRunner.close();
         final boolean isComplete = !isStopped();
-        final String forkCountText = writer.forkCount() + " of " + plannedForks + " forks";
-        writer.finish(isComplete, isComplete ? "" : RunOutcome.stopReason(forkCountText, writer.writeError()));
+
+        writer.finish(
+                isComplete,
+                isComplete ? "" : RunOutcome.stopReason("in round " + (finishedRounds + 1), writer.writeError()));
         return new RunOutcome(!isStopped(), writer.writeError(), failedForkCount);
     }
 

@@ -19,12 +19,10 @@ public record RunOutcome(boolean isComplete, String writeError, long failedForks
     /**
      * Returns the manifest's reason for an incomplete run.
      *
-     * @param forkCountText the number of finished forks, as a phrase.
+     * @param position where the run ended, such as {@code in round 3}.
      * @param writeError the write error; empty if the run was interrupted.
      */
-    public static String stopReason(final String forkCountText, final String writeError) {
-        return writeError.isEmpty()
-                ? "interrupted after " + forkCountText
-                : "stopped after " + forkCountText + ": " + writeError;
+    public static String stopReason(final String position, final String writeError) {
+        return writeError.isEmpty() ? "interrupted " + position : "stopped " + position + ": " + writeError;
     }
 }

@@ -242,6 +242,16 @@ class EngineTest {
         assertThat(entries(run(1), "b")).extracting(ForkEntry::reason).containsExactly("CRASHES");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 16, 1", "false, 2, 0", "true, 16, 0"})
+    void shouldOverlapStartsOnlyForKnownCodeAndWithAmpleMemory(boolean hasControl, long gibibytes, int overlaps) {
+        isControlled = hasControl;
+        availableBytes = () -> gibibytes << 30;
+        run(1);
+
+        assertThat(forks.overlappingStarts).isEqualTo(overlaps);
+    }
+
     @Test
     void shouldShrinkTheGroupWhenMemoryIsShort() {
         variants = List.of("a", "b", "c");
@@ -259,7 +269,7 @@ class EngineTest {
         isInterrupted = () -> forks.events.size() > 2 * FakeForks.SLICES;
         Run run = run(3);
 
-        assertThat(run.manifest().incompleteReason()).isEqualTo("interrupted after 4 of 6 forks");
+        assertThat(run.manifest().incompleteReason()).isEqualTo("interrupted in round 2");
         assertThat(run.manifest().forks())
                 .extracting(ForkEntry::reason)
                 .containsExactly("", "", "interrupted", "interrupted");

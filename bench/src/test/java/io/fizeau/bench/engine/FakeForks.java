@@ -84,6 +84,8 @@ public final class FakeForks implements ForkLauncher {
     Duration warmUp = Duration.ofMillis(100);
     long nowNs;
     int liveCount;
+    int overlappingStarts;
+    private long warmUpEndNs; // warm-ups that overlap share the CPUs, so their times add up
 
     void script(String name, Fate... rowFates) {
         fates.put(name, new ArrayDeque<>(List.of(rowFates)));
@@ -209,7 +211,7 @@ public final class FakeForks implements ForkLauncher {
         private final Fate fate;
         private final long startNs = nowNs;
         private long stateEnteredNs = nowNs;
-        private long turnEndNs = nowNs + warmUp.toNanos();
+        private long turnEndNs = Math.max(nowNs, warmUpEndNs) + warmUp.toNanos();
         private int sliceCount;
         private boolean isStopped;
         private boolean isEnded;
@@ -220,6 +222,8 @@ public final class FakeForks implements ForkLauncher {
             this.row = row;
             this.fate = fate;
             liveCount++;
+            overlappingStarts += nowNs < warmUpEndNs ? 1 : 0;
+            warmUpEndNs = turnEndNs;
         }
 
         @Override

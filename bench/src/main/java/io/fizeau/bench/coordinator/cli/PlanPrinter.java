@@ -182,7 +182,7 @@ record PlanPrinter(RunContext context) implements RunListener {
         } else if (experiment.has(TIME_LIMIT)) {
             bound = "but the first " + schedule.rounds() + " rounds already exceed --time-limit";
         } else {
-            bound = "if the first " + schedule.rounds() + " take less than " + NumberFormats.estimate(limit);
+            bound = "if the first " + schedule.rounds() + " take less than " + limit.toSeconds() + " s";
         }
         println("Then: more rounds until " + goal + ", " + bound);
         if (experiment.has(TIME_LIMIT) && limit.compareTo(neededTime.dividedBy(2)) < 0) {

@@ -159,7 +159,7 @@ final class SuiteTestbed implements Testbed {
     /** Returns whether all variants can use an archive, because they must start under the same conditions. */
     private boolean prepare(final CdsArchive archive, final ProgressListener progress) {
         if ((plan.isSweep() || plan.schedule().forkCount() >= MIN_FORKS_FOR_CDS) && !archive.isCurrent()) {
-            progress.onStep("creating a class data archive, once per build");
+            progress.onStep("creating the CDS archive, once per build");
             archive.create();
         }
         return plan.experiment().variants().stream().allMatch(variant -> {

@@ -100,7 +100,9 @@ public final class SweepRunner {
         recorder.onSweep(toManifestEntry());
         recorder.finish(
                 isComplete,
-                isComplete ? "" : RunOutcome.stopReason(recorder.forkCount() + " forks", recorder.writeError()));
+                isComplete
+                        ? ""
+                        : RunOutcome.stopReason("after " + recorder.forkCount() + " forks", recorder.writeError()));
         final long failedRowCount = rowSweeps.values().stream()
                 .filter(rowSweep -> rowSweep.result().sustainedPerSecond() == 0)
                 .count();

@@ -53,7 +53,7 @@ class FullDiskIT {
                 new ObjectMapper().readTree(savedRun.resolve("manifest.json").toFile());
         assertThat(manifest.get("complete").asBoolean()).isFalse();
         assertThat(manifest.get("incompleteReason").asText())
-                .matches("stopped after \\d+ of 50 forks: cannot write .*: No space left on device");
+                .matches("stopped in round \\d+: cannot write .*: No space left on device");
         assertThat(manifest.get("forks"))
                 .hasSizeGreaterThanOrEqualTo(2)
                 .allSatisfy(fork -> assertThat(new ObjectMapper()

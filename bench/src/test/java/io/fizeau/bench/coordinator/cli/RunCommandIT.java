@@ -137,7 +137,7 @@ class RunCommandIT {
             FizeauProcess.assertExited(children);
             JsonNode manifest = json("manifest.json");
             assertThat(manifest.get("complete").asBoolean()).isFalse();
-            assertThat(manifest.get("incompleteReason").asText()).startsWith("interrupted after");
+            assertThat(manifest.get("incompleteReason").asText()).startsWith("interrupted in round");
             assertThat(count(manifest, "OK")).isGreaterThanOrEqualTo(2);
             assertThat(json("jmh.json").get(0).get("forks").asInt()).isEqualTo(count(manifest, "OK"));
             assertThat(fizeau.out()).contains("INCOMPLETE").doesNotContain("forks missing", "forks failed");

@@ -104,9 +104,7 @@ class VariantsRunIT {
             assertThat(fizeau.out()).contains("INCOMPLETE", "Run folder: ").doesNotContain("Report: ");
         }
 
-        assertThat(manifest().path("incompleteReason").asText())
-                .startsWith("interrupted after")
-                .endsWith("of 600 forks");
+        assertThat(manifest().path("incompleteReason").asText()).startsWith("interrupted in round");
         assertThat(manifest().path("forks").findValuesAsText("variant")).contains("base", "candidate");
     }
 

@@ -246,7 +246,7 @@ class MultiHostIT {
             assertThat(run.exitStatus()).isNotZero();
             assertThat(run.out()).contains("The results remain on the host: scp -r 'box1:");
             assertThat(hosts.find("manifest.json"))
-                    .anySatisfy(file -> assertThat(file).content().contains("interrupted after"));
+                    .anySatisfy(file -> assertThat(file).content().contains("interrupted in round"));
         }
     }
 
