@@ -24,9 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDiskIT {
     private static final String MOUNT = "mount -t tmpfs -o size=1m tmpfs results/runs && ";
 
-    /** Fills the disk after the first fork is saved, and finally copies the run folder out of the mount. */
+    /** Fills the disk once the second fork has started, and finally copies the run folder out of the mount. */
     private static final String FILL_AND_RUN = MOUNT
-            + "{ until [ -s results/runs/*/jmh.json ]; do sleep 0.05; done; cat /dev/zero >results/runs/filler; } 2>&1 & "
+            + "{ until grep -sc '^# Benchmark:' results/runs/*/jmh.log | grep -qvx '[01]'; do sleep 0.05; done;"
+            + " cat /dev/zero >results/runs/filler; } 2>&1 & "
             + "\"$@\"; status=$?; rm results/runs/filler; cp -r results/runs/* kept; exit $status";
 
     private static final String RUN_ON_FULL_DISK = MOUNT + "head -c 900000 /dev/zero >results/runs/filler; \"$@\"";
