@@ -333,7 +333,7 @@ final class AeronNode implements Node {
 
     private TransportException driverLostException(final String outcome, final @Nullable RuntimeException cause) {
         final String message = "node " + context.name()
-                + " lost its media driver and its connections: the node or the driver did not run for "
+                + " lost its media driver and its connections: the node or the driver did not run for over "
                 + TimeUnit.NANOSECONDS.toMillis(config.driver().inactivityTimeoutNs())
                 + " ms, as when the process is paused or the host is suspended; " + outcome;
         return new TransportException(RecoveryAction.FAIL_BENCHMARK, message, cause);

@@ -72,7 +72,8 @@ final class DriverClient {
                 .awaitingIdleStrategy(new BackoffIdleStrategy(10, 10, AWAIT_MIN_PARK_NS, AWAIT_MAX_PARK_NS))
                 .errorHandler(this::onError)
                 .subscriberErrorHandler(errorHandler)
-                .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(config.inactivityTimeoutNs()))
+                .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(
+                        driver == null ? config.inactivityTimeoutNs() : driver.clientTimeoutNs()))
                 .keepAliveIntervalNs(config.inactivityTimeoutNs() / KEEP_ALIVES_PER_TIMEOUT));
         this.conductorInvoker = aeron.conductorAgentInvoker();
     }

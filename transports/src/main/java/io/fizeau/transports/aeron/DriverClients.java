@@ -3,7 +3,6 @@ package io.fizeau.transports.aeron;
 import io.aeron.CommonContext;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.core.transport.ThreadRoleKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,11 +161,8 @@ final class DriverClients {
     }
 
     private DriverClient launchEmbedded(final @Nullable Path directory) {
-        // IPC messages do not pass through the driver.
-        final ThreadRoleKind networkThreadKind =
-                medium.sharesServerDriver() ? ThreadRoleKind.HOUSEKEEPING : ThreadRoleKind.DRIVER;
         final DriverClient client = DriverClient.connectEmbedded(
-                EmbeddedDriver.launch(config.driver(), directory, networkThreadKind, context),
+                EmbeddedDriver.launch(config.driver(), directory, medium.sharesServerDriver(), context),
                 config.driver(),
                 context);
         clients.add(client);

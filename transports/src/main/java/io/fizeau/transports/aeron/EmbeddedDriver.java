@@ -30,17 +30,20 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
 
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** A UDP driver dies with its only client, so a short timeout would only fail a node that is idle before it connects. */
+    private static final long OWNER_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+
     /**
      * Launches a driver, which the caller must close.
      *
      * @param requestedDirectory the directory to use, which must be missing or stale, or null for a new one.
-     * @param networkThreadKind the kind of the threads that run the sender and the receiver.
+     * @param isIpc whether the peers are clients of this driver too.
      * @throws TransportException if there is not enough space, or Aeron rejects the configuration.
      */
     static EmbeddedDriver launch(
             final DriverConfig config,
             final @Nullable Path requestedDirectory,
-            final ThreadRoleKind networkThreadKind,
+            final boolean isIpc,
             final NodeContext context) {
         final DriverDirectory ownedDirectory =
                 requestedDirectory == null ? DriverDirectories.create() : DriverDirectory.create(requestedDirectory);
@@ -51,7 +54,7 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
             }
 
             return new EmbeddedDriver(
-                    ownedDirectory.launch(newContext(config, directory, networkThreadKind, context)), ownedDirectory);
+                    ownedDirectory.launch(newContext(config, directory, isIpc, context)), ownedDirectory);
         } catch (final TransportException e) {
             ownedDirectory.close();
             throw e;
@@ -70,6 +73,11 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
         return driver.sharedAgentInvoker();
     }
 
+    /** Returns for how long the driver and a client may be silent to each other. */
+    long clientTimeoutNs() {
+        return driver.context().clientLivenessTimeoutNs();
+    }
+
     @Override
     public void close() {
         try {
@@ -80,10 +88,10 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
     }
 
     private static MediaDriver.Context newContext(
-            final DriverConfig config,
-            final Path directory,
-            final ThreadRoleKind networkThreadKind,
-            final NodeContext context) {
+            final DriverConfig config, final Path directory, final boolean isIpc, final NodeContext context) {
+        // IPC messages do not pass through the driver.
+        final ThreadRoleKind networkThreadKind = isIpc ? ThreadRoleKind.HOUSEKEEPING : ThreadRoleKind.DRIVER;
+        final long clientTimeoutNs = isIpc ? config.inactivityTimeoutNs() : OWNER_TIMEOUT_NS;
         final IdleMode idleMode = config.idleMode();
         final Function<String, ThreadFactory> threadFactoryForRole =
                 name -> context.threads(new ThreadRole(name, networkThreadKind, idleMode == IdleMode.SPIN));
@@ -120,8 +128,8 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
                 .timerIntervalNs(config.timerIntervalNs())
                 .imageLivenessTimeoutNs(config.inactivityTimeoutNs())
                 .publicationConnectionTimeoutNs(config.inactivityTimeoutNs())
-                .clientLivenessTimeoutNs(config.inactivityTimeoutNs())
-                .publicationUnblockTimeoutNs(2 * config.inactivityTimeoutNs())
+                .clientLivenessTimeoutNs(clientTimeoutNs)
+                .publicationUnblockTimeoutNs(2 * clientTimeoutNs)
                 .publicationLingerTimeoutNs(Math.min(LINGER_NS, config.inactivityTimeoutNs()));
     }
 }

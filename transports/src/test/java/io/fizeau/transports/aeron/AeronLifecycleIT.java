@@ -105,9 +105,9 @@ class AeronLifecycleIT {
     }
 
     /** Stops polling for a while, which simulates a process pause or a host suspend. */
-    @ParameterizedTest
-    @ValueSource(strings = {"aeron-udp", "aeron-ipc"})
-    void shouldRecoverWithNewDriverAfterPause(final String spec) {
+    @Test
+    void shouldRecoverWithNewDriverAfterPause() {
+        final String spec = "aeron-ipc";
         final Node server = open(spec);
         final Listener listener = listen(server, spec);
         final Connection before = open(spec).connect(listener.address(), AeronLifecycleIT::echo);
@@ -118,8 +118,26 @@ class AeronLifecycleIT {
         pollUntil(() -> before.state() == ConnectionState.CLOSED
                 && errors.stream().anyMatch(error -> error.getMessage().contains("continues with a new driver")));
         assertThat(errors).allMatch(TransportException.class::isInstance);
+        assertSecondConnectionEchoes(open(spec), listener);
+    }
+
+    /** A fork opens its node while the server is still starting. */
+    @Test
+    void shouldConnectAndAcceptOverUdpAfterPause() {
+        final String spec = "aeron-udp";
+        final Listener listener = listen(open(spec), spec);
+        final Connection before = open(spec).connect(listener.address(), AeronLifecycleIT::echo);
+        pollUntil(() -> before.state() == ConnectionState.OPEN);
+        final Node idleClient = open(spec);
+
+        LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(5));
+
+        assertSecondConnectionEchoes(idleClient, listener);
+    }
+
+    private void assertSecondConnectionEchoes(final Node client, final Listener listener) {
         final AtomicInteger responses = new AtomicInteger();
-        final Connection after = open(spec).connect(listener.address(), (from, buffer, offset, length) -> {
+        final Connection after = client.connect(listener.address(), (from, buffer, offset, length) -> {
             responses.incrementAndGet();
             return Delivery.CONSUMED;
         });
