@@ -53,7 +53,7 @@ public final class LossPlanter {
     private final long maxSteadyLatencyNs;
     private final int streamWindowMessages;
     private final int warmUpWindowMessages;
-    private boolean isConnectionWarm; // written by warmUp and reconnect
+    private boolean isConnectionWarm; // written by measure and reconnect
 
     /**
      * Warms up, and sends a few single messages to learn their packets and their latency.
@@ -107,11 +107,12 @@ public final class LossPlanter {
      */
     public Recovery measure(final LossPattern pattern, final int packets) {
         if (pattern == LossPattern.TAIL && !isConnectionWarm) {
-            // The timers must depend neither on another pattern's loss, nor on the initial estimate of the RTT.
+            // The timers must depend neither on another pattern's loss, nor on the RTT of a cold handshake.
             reconnect();
             loop.begin(MessageCheck.SEQUENCE);
             warmUp();
             loop.finish();
+            isConnectionWarm = true;
         }
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             if (pattern != LossPattern.TAIL) {
@@ -160,7 +161,6 @@ public final class LossPlanter {
         }
         drain("a message without loss");
         deliveries.clear();
-        isConnectionWarm = true;
     }
 
     /**
