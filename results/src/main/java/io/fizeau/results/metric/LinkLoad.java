@@ -41,6 +41,11 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
         return scores.applyAsDouble(metric.id());
     }
 
+    /** Returns whether the fork used an emulated link. */
+    public boolean isPresent() {
+        return !Double.isNaN(get(UTILIZATION));
+    }
+
     /** Returns whether the rate limit was the bottleneck. */
     public boolean isFull() {
         return get(UTILIZATION) >= FULL_UTILIZATION;

@@ -66,7 +66,7 @@ public final class WarmUpMetrics {
         // Faster code cannot send more than a full link carries. A slow link also prolongs compilation.
         final LinkLoad link = LinkLoad.of(fork);
         final double speedUp = ForkMetrics.secondary(fork, SPEED_UP);
-        if (link.isFull() || (link.get(LinkLoad.UTILIZATION) >= 0 && speedUp <= MAX_DRIFT)) {
+        if (link.isFull() || (link.isPresent() && speedUp <= MAX_DRIFT)) {
             return false;
         }
         return isUnsettled(ForkMetrics.secondary(fork, TIMED_OUT), ForkMetrics.secondary(fork, JIT), speedUp);
