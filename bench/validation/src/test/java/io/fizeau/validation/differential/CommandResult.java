@@ -35,7 +35,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * @param table the output of {@code show --format json}.
  */
 record CommandResult(Path folder, String text, JsonNode table, Map<String, String> rowParams) {
-    private static final Pattern ESTIMATE = Pattern.compile("forks?, about (?:(\\d+) min)? ?(?:(\\d+) s)?;");
+    private static final Pattern ESTIMATE = Pattern.compile("forks?, about (?:(\\d+) min)? ?(?:(\\d+) s)? in total");
 
     static CommandResult of(Path directory, String commandLine) throws IOException, InterruptedException {
         Path home = Files.createTempDirectory(directory, "home");
