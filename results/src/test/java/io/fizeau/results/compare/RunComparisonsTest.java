@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.generate.RunGenerator;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +76,21 @@ class RunComparisonsTest {
         assertThat(comparison.differences())
                 .extracting(ManifestDifference::field)
                 .containsExactly("build.gitCommit");
+    }
+
+    @Test
+    void shouldGiveNoVerdictIfARunWasInterrupted() throws IOException {
+        final List<Path> runs = small(7).ratio(1.2).writeRuns(temp, 2);
+        final File file = runs.get(3).resolve("manifest.json").toFile();
+        final ObjectMapper json = new ObjectMapper();
+        final ObjectNode manifest = (ObjectNode) json.readTree(file);
+        manifest.put("complete", false).withObjectProperty("rounds").put("planned", 99);
+        json.writeValue(file, manifest);
+
+        final MetricComparison p50 = findComparison(compare(runs, DEFAULT_OPTIONS), "p50");
+
+        assertThat(p50.ratio().ratio()).isCloseTo(1.2, within(0.06));
+        assertThat(p50.outcomeText()).endsWith("(no verdict)");
     }
 
     @Test
