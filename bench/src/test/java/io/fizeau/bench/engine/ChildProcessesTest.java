@@ -3,17 +3,16 @@ package io.fizeau.bench.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fizeau.bench.HostRequirements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 class ChildProcessesTest {
     @Test
-    @EnabledOnOs(OS.LINUX)
     void shouldNotWaitForAZombie() throws IOException {
+        HostRequirements.assumeLinux("/proc");
         Process parent = new ProcessBuilder("sh", "-c", "sleep 60 & exec sleep 60").start();
         try {
             // Unlike the shell, sleep reaps no child.
