@@ -37,7 +37,8 @@ class WorkloadIT {
     void shouldDelayASmallMessageByTheSerialisationTimeOfTheLargeOneBeforeIt() throws Exception {
         assumeTun();
         StringBuilder trace = new StringBuilder();
-        for (int ms = 0; ms < 2_000; ms += 125) {
+        // Longer than the minimum time over a link, so that the trace sets the duration.
+        for (int ms = 0; ms < 6_000; ms += 125) {
             trace.append(ms + "e-3,60000,32\n" + ms + ".01e-3,64,32\n" + (ms + 100) + "e-3,200,32\n");
         }
 
