@@ -133,6 +133,7 @@ class AeronLifecycleIT {
         LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(5));
 
         assertSecondConnectionEchoes(idleClient, listener);
+        assertThat(errors).allMatch(TransportException.class::isInstance);
     }
 
     private void assertSecondConnectionEchoes(final Node client, final Listener listener) {
