@@ -179,22 +179,14 @@ def percentile_axis(ax, highest=99.9):
     ax.set_xlabel("percentile (log 1/(1-q))")
 
 
-def _geometric_mean(values):
-    return np.exp(np.log(values).mean()) if values.min() > 0 else values.median()
-
-
 def _curves(data, rows, latency):
-    """Returns each row's curve over its forks, from the median. All end at the same percentile, as in the report.
+    """Returns each row's curve, from the median. All end at the same percentile, as in the report.
 
     That is the highest one which every row reaches, and which is certain in one. If the row with fewer samples ended
     earlier, the faster row would seem to have the worse tail.
     """
     points = data.percentiles.merge(rows[["run", "row"]]).query("latency == @latency and 50 <= percentile < 100")
-    curves = points.assign(reached=points.beyond > 0).groupby(["run", "row", "percentile"]).agg(
-        value=("value_ns", _geometric_mean), low=("value_ns", "min"), high=("value_ns", "max"),
-        uncertain=("uncertain", "mean"), reached=("reached", "mean"),
-    ).reset_index()
-    curves = curves.assign(uncertain=curves.uncertain > 0.5).query("reached >= 0.5 or percentile == 50")
+    curves = points.query("beyond > 0 or percentile == 50").sort_values("percentile")
     reached_by_all = curves.groupby(["run", "row"]).percentile.max().min()
     certain_in_one = max(curves.percentile[~curves.uncertain], default=50)
     return curves[curves.percentile <= min(reached_by_all, certain_in_one)]
@@ -208,9 +200,9 @@ def _plot_uncertain(ax, x, y, options):
 
 
 def plot_percentiles(ax, data, rows, latency, label):
-    """Plots the percentile curve of each row: the geometric mean over forks, with a band from min to max.
+    """Plots the percentile curve of each row, with a band from its lowest to its highest fork.
 
-    Every fork contributes at every percentile. Hollow points are uncertain. Invalid rows are faded and end in a cross.
+    Hollow points are uncertain. Invalid rows are faded and end in a cross.
     """
     curves = _curves(data, rows, latency)
     for row in rows.itertuples():
@@ -219,11 +211,11 @@ def plot_percentiles(ax, data, rows, latency, label):
             continue
         x = percentile_position(curve.percentile)
         name, options = _series(row, rows)
-        ax.fill_between(x, curve.low, curve.high, color=options["color"], alpha=0.18, linewidth=0)
-        ax.plot(x, curve.value, label=series_label(row, name), alpha=1 if row.valid else 0.55, markevery=[-1], **options)
-        _plot_uncertain(ax, x[curve.uncertain], curve.value[curve.uncertain], options)
+        ax.fill_between(x, curve.min_ns, curve.max_ns, color=options["color"], alpha=0.18, linewidth=0)
+        ax.plot(x, curve.value_ns, label=series_label(row, name), alpha=1 if row.valid else 0.55, markevery=[-1], **options)
+        _plot_uncertain(ax, x[curve.uncertain], curve.value_ns[curve.uncertain], options)
         if not row.valid:
-            ax.plot(x[-1:], curve.value.iloc[-1:], marker="x", color=options["color"], markersize=8, linestyle="")
+            ax.plot(x[-1:], curve.value_ns.iloc[-1:], marker="x", color=options["color"], markersize=8, linestyle="")
     time_axis(ax.yaxis, label)
     percentile_axis(ax, max([90, *curves.percentile]))
 

@@ -1,5 +1,6 @@
 package io.fizeau.bench.jmh;
 
+import java.util.HashMap;
 import io.fizeau.bench.common.latency.Disturbance;
 import io.fizeau.bench.common.latency.LatencyBin;
 import io.fizeau.bench.common.latency.LatencyDistribution;
@@ -35,6 +36,7 @@ final class HistogramLogs {
     private final String prefix;
     private final String description;
     private final Map<String, List<Histogram>> intervals = new LinkedHashMap<>();
+    private final Map<String, LatencyDistribution> totals = new HashMap<>();
     private final StringBuilder timelineCsv = new StringBuilder(TimelineBin.CSV_HEADER + '\n');
     private boolean hasFailed; // set by add() after a failed write
 
@@ -70,7 +72,8 @@ final class HistogramLogs {
                 final List<Histogram> histograms =
                         intervals.computeIfAbsent(entry.getKey(), label -> new ArrayList<>());
                 histograms.add(interval);
-                AtomicFile.write(logFile(entry.getKey()), formatLog(entry.getKey(), histograms));
+                final LatencyDistribution total = totals.merge(entry.getKey(), entry.getValue(), LatencyDistribution::merge);
+                AtomicFile.write(logFile(entry.getKey()), formatLog(entry.getKey(), histograms, total));
             }
             addTimeline(metrics, disturbances);
             writeSequence(metrics.sequence());
@@ -118,7 +121,7 @@ final class HistogramLogs {
         }
     }
 
-    private byte[] formatLog(final String label, final List<Histogram> histograms) {
+    private byte[] formatLog(final String label, final List<Histogram> histograms, final LatencyDistribution total) {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         final HistogramLogWriter writer = new HistogramLogWriter(bytes);
         writer.outputComment("[" + label + " in nanoseconds; " + description + "]");
@@ -126,6 +129,7 @@ final class HistogramLogs {
         final long baseMs = histograms.get(0).getStartTimeStamp();
         writer.outputBaseTime(baseMs);
         writer.outputStartTime(baseMs);
+        total.episodes().ifPresent(episodes -> writer.outputComment(episodes.comment()));
         writer.outputLegend();
         for (final Histogram interval : histograms) {
             writer.outputIntervalHistogram(

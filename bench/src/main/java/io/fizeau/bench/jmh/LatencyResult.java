@@ -1,5 +1,7 @@
 package io.fizeau.bench.jmh;
 
+import java.util.Arrays;
+import io.fizeau.results.metric.Percentile;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,8 +17,8 @@ import org.openjdk.jmh.results.ScalarDerivativeResult;
  * distributions, so the percentiles cover all messages; JMH's scalar results would average them.
  *
  * <p>The score is the mean. The derivative results are {@code :p50}, {@code :p90}, {@code :p99}, {@code :p99.9},
- * {@code :p99.99} and {@code :max}; a percentile is omitted if it has too few samples
- * ({@link LatencyDistribution#isSupported}). All values are in nanoseconds.
+ * {@code :p99.99} and {@code :max}, in nanoseconds. {@code :supported} is the highest of these percentiles up to which
+ * there are enough samples ({@link LatencyDistribution#isSupported}), or 0.
  */
 public final class LatencyResult extends Result<LatencyResult> {
     private static final long serialVersionUID = 1L;
@@ -51,12 +53,11 @@ public final class LatencyResult extends Result<LatencyResult> {
     protected Collection<? extends Result<?>> getDerivativeResults() {
         final List<Result<?>> results = new ArrayList<>();
         for (final double percentile : PERCENTILES) {
-            if (distribution.isSupported(percentile)) {
-                results.add(
-                        derivativeResult(percentileName(percentile), (double) distribution.percentileNs(percentile)));
-            }
+            results.add(derivativeResult(percentileName(percentile), (double) distribution.percentileNs(percentile)));
         }
         results.add(derivativeResult("max", (double) distribution.maxNs()));
+        final double supported = Arrays.stream(PERCENTILES).takeWhile(distribution::isSupported).max().orElse(0);
+        results.add(new ScalarDerivativeResult(label + ':' + Percentile.SUPPORTED, supported, "%", AggregationPolicy.MIN));
         return results;
     }
 

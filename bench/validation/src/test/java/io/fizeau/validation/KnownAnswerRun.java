@@ -45,13 +45,10 @@ record KnownAnswerRun(Run run) {
         return value;
     }
 
-    /** Returns a percentile of a histogram log, such as {@code response}. JMH's result omits those with few episodes. */
+    /** Returns a percentile of a histogram log, such as {@code response}. */
     static double percentileNs(final ForkResult fork, final String latency, final double percentile) {
-        try {
-            return (double) fork.latencies().histogram(latency).getValueAtPercentile(percentile);
-        } catch (final CorruptLogException e) {
-            throw new AssertionError("the histogram log of " + latency, e);
-        }
+        assertThat(fork.latencies().log(latency).problem()).as(latency).isEmpty();
+        return fork.latencies().samples(latency).percentile(percentile);
     }
 
     /** Returns the minimum score over the iterations. It is the best estimate of a time that noise can only increase. */

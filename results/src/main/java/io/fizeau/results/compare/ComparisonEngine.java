@@ -1,5 +1,11 @@
 package io.fizeau.results.compare;
 
+import java.util.function.DoubleFunction;
+import io.fizeau.results.metric.MergedPercentile;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.run.Samples;
+import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.results.metric.ForkMetrics;
@@ -61,23 +67,25 @@ final class ComparisonEngine {
             final ComparisonMetricSelector metricSelector,
             final boolean isFamily) {
         final ComparisonEngine engine = new ComparisonEngine(design);
-        final List<MetricComparison> estimates = new ArrayList<>();
-        final List<Double> resolutions = new ArrayList<>();
+        final List<Estimate> estimates = new ArrayList<>();
         for (final RowPairing pairing : pairings) {
             for (final Metric metric : metricSelector.select(pairing)) {
-                final MetricComparison estimate = engine.estimate(pairing, metric, metricSelector.checks());
-                estimates.add(estimate);
-                resolutions.add(relativeResolution(pairing, estimate));
+                estimates.add(engine.estimate(pairing, metric, metricSelector.checks()));
             }
         }
         final double alpha = significance / (isFamily ? familySize(estimates) : 1);
-        return IntStream.range(0, estimates.size())
-                .mapToObj(i -> estimates.get(i).tested(alpha, resolutions.get(i), isFamily))
-                .toList();
+        return estimates.stream().map(estimate -> estimate.tested(alpha, isFamily)).toList();
     }
 
-    private static long familySize(final List<MetricComparison> estimates) {
-        final Map<Boolean, Long> sizes = estimates.stream()
+    /** A comparison before its test, whose level depends on the others. */
+    private record Estimate(RowPairing pairing, MetricComparison comparison, DoubleFunction<RatioEstimate> ratioAtLevel) {
+        MetricComparison tested(final double alpha, final boolean isFamily) {
+            return comparison.tested(ratioAtLevel.apply(1 - alpha).withMinHalfWidth(relativeResolution(pairing, comparison)), alpha, isFamily);
+        }
+    }
+
+    private static long familySize(final List<Estimate> estimates) {
+        final Map<Boolean, Long> sizes = estimates.stream().map(Estimate::comparison)
                 .filter(estimate -> estimate.verdict().isTested())
                 .map(estimate -> estimate.metric().kind())
                 .collect(Collectors.partitioningBy(
@@ -97,7 +105,7 @@ final class ComparisonEngine {
     /** Returns the candidate's value of any metric, at the host's speed in the baseline's rounds of a sequential run. */
     static MetricValue scaledValue(final RowPairing pairing, final Metric metric) {
         return new ComparisonEngine(ComparisonDesign.SEQUENTIAL)
-                .estimate(pairing, metric, RunChecks.DEFAULT)
+                .estimate(pairing, metric, RunChecks.DEFAULT).comparison()
                 .value();
     }
 
@@ -105,7 +113,7 @@ final class ComparisonEngine {
      * Returns the comparison before the significance test. Its verdict is {@link Verdict#INCONCLUSIVE} if it qualifies
      * for the test.
      */
-    private MetricComparison estimate(final RowPairing pairing, final Metric metric, final RunChecks checks) {
+    private Estimate estimate(final RowPairing pairing, final Metric metric, final RunChecks checks) {
         final SideValues baseline = new SideValues(usableRuns(pairing.baseline()), metric);
         final SideValues candidate = new SideValues(usableRuns(pairing.candidate()), metric);
         final ComparisonSamples samples = samples(baseline, candidate);
@@ -131,21 +139,22 @@ final class ComparisonEngine {
             verdict = Verdict.BUFFER_CAPPED;
         } else if (!isSameTransport(pairing) && isBufferCapped(pairing.baseline())) {
             verdict = Verdict.CAPPED_BASELINE;
-        } else if (hasRatio && metric.kind() == MetricKind.TAIL && isSlicedUnequally(pairing, baseline, candidate)) {
+        } else if (hasRatio && candidate.value.isMerged() && isPaired() && !baseline.hasRoundsOf(candidate)) {
+            verdict = Verdict.UNEQUAL_ROUNDS;
+        } else if (hasRatio && isTail(metric) && isSlicedUnequally(pairing, baseline, candidate)) {
             verdict = Verdict.SLICED_TAIL;
         } else {
             verdict = hasRatio ? preTestVerdict(baseline, candidate, ratio) : Verdict.NO_RATIO;
         }
-        return new MetricComparison(
+        final boolean hasMeans = hasRatio && !candidate.value.isMerged();
+        final MetricComparison comparison = new MetricComparison(
                 pairing.baselineKey(),
                 pairing.key(),
                 metric,
                 checks,
-                hasRatio
-                        ? baseline.value.withGeometricMean(geometricMean(samples.baseline()) * hostFactor)
+                hasMeans ? baseline.value.withGeometricMean(geometricMean(samples.baseline()) * hostFactor)
                         : baseline.value,
-                hasRatio
-                        ? candidate
+                hasMeans ? candidate
                                 .value
                                 .withGeometricMean(geometricMean(samples.candidate()))
                                 .rescaled(hostFactor)
@@ -157,6 +166,13 @@ final class ComparisonEngine {
                 verdict,
                 false,
                 notes(pairing, baseline, candidate));
+        return new Estimate(pairing, comparison, hasRatio && !hasMeans
+                ? level -> candidate.merged(design).ratioTo(baseline.merged(design), ratio.pairs(), level)
+                : ratio::withConfidence);
+    }
+
+    private static boolean isTail(final Metric metric) {
+        return metric.kind() == MetricKind.TAIL && !metric.id().equals(Metrics.P50.id());
     }
 
     /** Returns whether slice boundaries may delay the sides differently: one is not sliced, or their transports differ. */
@@ -194,8 +210,8 @@ final class ComparisonEngine {
                 || candidate.canStallsExplain(baseline)) {
             return Verdict.HOST_STALLS;
         }
-        return baseline.isUncertainWithoutStalls()
-                        || candidate.isUncertainWithoutStalls()
+        return baseline.canBiasExplain(candidate)
+                        || candidate.canBiasExplain(baseline)
                         || (baseline.isCensored() && candidate.isCensored())
                 ? Verdict.UNCERTAIN
                 : Verdict.INCONCLUSIVE;
@@ -300,11 +316,13 @@ final class ComparisonEngine {
         private final int lastRound;
         private final boolean isStalledStream;
         private final List<Double> valuesByRun = new ArrayList<>();
+        private final List<RunRow> runs;
         private final RowMetric rowMetric;
         private final MetricValue value;
 
         SideValues(final List<RunRow> runs, final Metric metric) {
-            rowMetric = runs.isEmpty()
+            this.runs = runs;
+ rowMetric = runs.isEmpty()
                     ? new RowMetric(metric, fork -> Double.NaN)
                     : RowMetrics.read(runs.get(0).row(), metric);
             for (final RunRow run : runs) {
@@ -338,6 +356,24 @@ final class ComparisonEngine {
                     .toList();
         }
 
+        boolean hasRoundsOf(final SideValues other) {
+            return valuesByRound.keySet().equals(other.valuesByRound.keySet());
+        }
+
+        /** Returns the percentile with one cluster for each unit of sampling. */
+        MergedPercentile merged(final ComparisonDesign design) {
+            final MergedPercentile ofForks = rowMetric.forkMetric().merge(forks).orElseThrow();
+            if (design != ComparisonDesign.RUNS) {
+                return ofForks;
+            }
+            final List<Samples> ofRuns = runs.stream()
+                    .flatMap(run -> rowMetric.forkMetric().merge(run.row().successfulForks()).stream())
+                    .map(ofRun -> Samples.merge(ofRun.clusters()))
+                    .filter(samples -> samples.count() > 0)
+                    .toList();
+            return new MergedPercentile(ofRuns, ofForks.percent(), ofForks.valueNs());
+        }
+
         boolean isSliced() {
             return forks.stream().anyMatch(Slices::isSliced);
         }
@@ -347,30 +383,21 @@ final class ComparisonEngine {
         }
 
         /**
-         * Returns whether stalls determine this side's value, and are long enough to explain the other side's too.
-         * Stalls only add latency, so a side whose value is beyond their reach is slower with or without them.
+         * Returns whether stalls determine this side's value, and can explain its difference from the other side's. They only add
+         * latency, so they do not explain a higher value, unless that side may have had such stalls without recording them.
          */
         boolean canStallsExplain(final SideValues other) {
-            return isDeterminedByStalls()
-                    && other.value.value()
-                            <= ForkMetrics.summarize(forks, StallRule::maxDelayNs)
-                                    .median();
+            final double reachNs = other.runs.stream().map(RunRow::row).allMatch(StallMetrics::isRecorded)
+                    ? value.value()
+                    : ForkMetrics.summarize(forks, StallRule::maxDelayNs).max();
+            return value.uncertainty() == Uncertainty.HOST_STALLS && other.value.value() <= reachNs;
         }
 
-        boolean isUncertainWithoutStalls() {
-            return value.isUncertain() && !isDeterminedByStalls();
+        /** Returns whether schedule lag or time slices may be the reason why this side is the slower one. */
+        boolean canBiasExplain(final SideValues other) {
+            return value.uncertainty().isBias() && other.value.value() <= value.value();
         }
 
-        /** Returns whether stalls can determine the value of the median fork. */
-        private boolean isDeterminedByStalls() {
-            final double[] values = new double[forks.size()];
-            final boolean[] isDetermined = new boolean[forks.size()];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = rowMetric.valueIn(forks.get(i));
-                isDetermined[i] = rowMetric.forkMetric().isDeterminedByStalls(forks.get(i));
-            }
-            return Summary.of(values, isDetermined).isMedianUncertain();
-        }
 
         boolean isCensored() {
             return rowMetric.forkMetric().isMedianCensored(forks);
@@ -406,10 +433,8 @@ final class ComparisonEngine {
             if (WarmUpMetrics.isUnsettled(forks)) {
                 warnings.add("warm-up not settled");
             }
-            if (value.forks().uncertainCount() > 0) {
-                warnings.add(rowMetric.id() + " is uncertain in "
-                        + value.forks().uncertainCount() + " of " + NumberFormats.pluralize(forks.size(), "fork")
-                        + ": host stalls, too few messages or episodes, schedule lag, or (beyond p99) time slices");
+            if (value.isUncertain()) {
+                warnings.add(rowMetric.id() + " is uncertain: " + value.uncertainty().explanation());
             }
             return warnings.stream();
         }

@@ -1,5 +1,7 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.suite.LoadModel;
+import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.RunChecks;
@@ -93,7 +95,7 @@ final class ComparisonMetricSelector {
         final Metric metric = declared.withThreshold(options.margin(declared.threshold()));
         if (metric.kind() != MetricKind.COUNTER) {
             return Optional.of(
-                    isJar(pairing) && Metrics.PERCENTILES.contains(metric.id())
+                    isOptionalPercentile(metric, pairing)
                             ? metric.withKind(MetricKind.TAIL)
                             : metric);
         }
@@ -103,6 +105,17 @@ final class ComparisonMetricSelector {
             case "ignore" -> Optional.empty();
             default -> Optional.of(metric);
         };
+    }
+
+    /** The score of a jar is more precise than its percentiles, and a sliced closed loop than the p50 of an open one. */
+    private boolean isOptionalPercentile(final Metric metric, final RowPairing pairing) {
+        if (isJar(pairing)) {
+            return Metrics.PERCENTILES.contains(metric.id());
+        }
+        return metric.id().equals(Metrics.P50.id())
+                && pairing.rows().map(RunRow::row).anyMatch(OpenLoopMetrics::isOpenLoop)
+                && runs().flatMap(run -> run.row().suite().stream())
+                        .anyMatch(suite -> suite.loop() == LoadModel.CLOSED && suite.messageLatency());
     }
 
     /** Returns what {@code --metric} takes for a metric. */

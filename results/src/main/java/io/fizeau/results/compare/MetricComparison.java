@@ -52,15 +52,13 @@ public record MetricComparison(
     /**
      * Returns the comparison with its final interval and verdict.
      *
-     * @param resolution the clock's resolution as a fraction of the values, which limits how narrow the interval can be.
      * @param looksForChanges whether a large difference of an uncertain percentile gets a verdict.
      */
-    MetricComparison tested(final double testAlpha, final double resolution, final boolean looksForChanges) {
-        final RatioEstimate interval = ratio.withConfidence(1 - testAlpha).withMinHalfWidth(resolution);
+    MetricComparison tested(final RatioEstimate interval, final double testAlpha, final boolean looksForChanges) {
         final Verdict testVerdict =
                 verdict.isTested() || (looksForChanges && exceedsUncertainty(interval)) ? verdictOf(interval) : verdict;
         final boolean ranksDiffer = testVerdict == Verdict.INCONCLUSIVE
-                && interval.pValue() >= testAlpha
+                && !value.isMerged() && interval.pValue() >= testAlpha
                 && samples.ranks().pValue() < testAlpha;
         final Stream<String> rankNote = ranksDiffer
                 ? Stream.of(String.format(
@@ -111,7 +109,7 @@ public record MetricComparison(
         final Verdict result = Verdict.of(interval, metric.better(), metric.threshold());
         final boolean isUnproven = result == Verdict.EQUIVALENT
                 ? Stream.of(value, baselineValue)
-                        .anyMatch(side -> side.forks().uncertainCount() > 0 || side.isLowerBound())
+                        .anyMatch(side -> side.isUncertain() || side.isLowerBound())
                 : (interval.ratio() < 1 ? value : baselineValue).isLowerBound();
         return isUnproven ? Verdict.INCONCLUSIVE : result;
     }
@@ -120,7 +118,7 @@ public record MetricComparison(
     private boolean exceedsUncertainty(final RatioEstimate interval) {
         final double factor = interval.low() / (1 + checks.gateThreshold());
         return switch (verdict) {
-            // Few messages make a percentile noisy, but the interval over the forks includes that noise.
+            // A slow send also delays the next ones, so schedule lag does not excuse a regression.
             case UNCERTAIN -> factor > 1 && !baselineValue.isLowerBound();
             case SLICED_TAIL -> factor > MAX_SLICE_BIAS && interval.pairs() >= Verdict.MIN_ROUNDS;
             default -> false;
@@ -249,8 +247,7 @@ public record MetricComparison(
             return GateOutcome.REGRESSED;
         }
         return verdict.isTested()
-                        && !value.isLowerBound()
-                        && !isBeyondThreshold(ratio.low())
+                        && !value.isLowerBound() && (verdict == Verdict.BETTER || !(value.isUncertain() || baselineValue.isUncertain())) && !isBeyondThreshold(ratio.low())
                         && !isBeyondThreshold(ratio.high())
                 ? GateOutcome.PASSED
                 : GateOutcome.UNDECIDED;

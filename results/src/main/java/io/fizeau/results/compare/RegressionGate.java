@@ -1,5 +1,6 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
@@ -142,6 +143,10 @@ public final class RegressionGate {
     private static String doubt(final MetricComparison comparison) {
         if (!comparison.verdict().isTested()) {
             return comparison.verdict().explanation();
+        }
+        if (comparison.value().isUncertain() || comparison.baselineValue().isUncertain()) {
+            final MetricValue value = comparison.value().isUncertain() ? comparison.value() : comparison.baselineValue();
+            return value.text() + " is uncertain: " + value.uncertainty().explanation();
         }
         return comparison.value().isLowerBound()
                 ? "the value is only a lower bound"

@@ -1,5 +1,6 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.JarMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RowKey;
@@ -64,16 +65,23 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
     }
 
     /**
-     * Returns the rows that need more rounds. If the run looks for changes, a scenario goes on as a whole.
+     * Returns the rows that need more rounds. A scenario goes on as a whole if the run looks for changes, or if it
+     * compares a tail, which needs the same rounds of all rows.
      */
     public Set<RowKey> unresolvedRows(final RunEvaluation evaluation) {
         return decidingComparisons(evaluation)
                 .filter(comparison -> !isResolved(comparison))
-                .flatMap(comparison -> evaluation.looksForChanges()
+                .flatMap(comparison -> evaluation.looksForChanges() || comparesTail(evaluation, comparison.row())
                         ? evaluation.scenario(comparison.row()).members().stream()
                                 .map(ScenarioMember::key)
                         : Stream.of(comparison.row(), comparison.baseline()))
                 .collect(Collectors.toSet());
+    }
+
+    private boolean comparesTail(final RunEvaluation evaluation, final RowKey row) {
+        final String leadId = evaluation.leadMetric(evaluation.scenario(row)).id();
+        return Stream.concat(Stream.of(leadId), checks.selectedMetrics().stream())
+                .anyMatch(id -> Metrics.percentOf(id) >= MergedPercentile.MIN_PERCENT);
     }
 
     /** Returns whether any comparison that decides when to stop can reach a verdict. */
@@ -147,7 +155,7 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
                         comparison.metric().threshold());
     }
 
-    /** An interval within the threshold is final even if uncertain forks prevent the verdict of equivalence. */
+    /** An interval within the threshold is final even if an uncertain value prevents the verdict of equivalence. */
     boolean isResolved(final RatioEstimate ratio, final Verdict verdict, final double threshold) {
         return precision > 0 ? ratio.halfWidth() <= precision : verdict.isDifference() || ratio.isWithin(threshold);
     }

@@ -27,8 +27,10 @@ public enum Verdict {
     TOO_FEW_ROUNDS("too few rounds", "a verdict needs " + Verdict.MIN_ROUNDS + " rounds"),
     /** The run has not reached a scheduled test of this comparison. */
     PENDING("no verdict", "the run has not reached a scheduled test"),
-    /** The percentile is uncertain on one side, or censored on both. */
+    /** Schedule lag or time slices can raise the percentile of the slower side, or it is censored on both. */
     UNCERTAIN("uncertain", "the percentile is uncertain"),
+    /** The merged percentiles of the sides have met different conditions on the host. */
+    UNEQUAL_ROUNDS("unequal rounds", "a tail is compared only if both rows cover the same rounds"),
     /** Host stalls determine the value of one side, and can explain the difference. */
     HOST_STALLS("host stalls", "host stalls can determine the value"),
     /** A tail percentile comes from time slices, whose boundaries need not delay both sides equally. */

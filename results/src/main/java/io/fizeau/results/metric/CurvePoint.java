@@ -1,15 +1,10 @@
 package io.fizeau.results.metric;
 
 /**
- * One point of a percentile curve.
+ * One point of a row's percentile curve.
  *
  * @param percentile from 0 (min) to 100 (max).
- * @param valueNs the latency at that percentile.
- * @param tailCount the number of samples ranked above it; 0 for the maximum.
+ * @param latency the value in nanoseconds, as tables print it.
+ * @param tailCount the number of samples of all forks that are ranked above it; 0 for the maximum.
  */
-public record CurvePoint(double percentile, double valueNs, long tailCount) {
-    /** Returns whether this is a percentile above the median with fewer than ten samples beyond it. */
-    public boolean isUncertain() {
-        return percentile > 50 && percentile < 100 && tailCount < ForkMetrics.MIN_TAIL_SAMPLES;
-    }
-}
+public record CurvePoint(double percentile, MetricValue latency, long tailCount) {}

@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import java.util.Optional;
 import io.fizeau.results.run.ForkResult;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -7,18 +8,16 @@ import java.util.function.ToDoubleFunction;
 /** The value that a fork contributes to a statistic over forks; NaN if the fork has none. */
 @FunctionalInterface
 public interface ForkMetric extends ToDoubleFunction<ForkResult> {
-    /**
-     * Returns whether the value is a percentile that the data does not support. Such a fork is not excluded, because in
-     * a closed loop the slow forks are the ones with few samples.
-     */
-    default boolean isUncertain(final ForkResult fork) {
-        return false;
+    /** Returns why the data of some forks does not support their value. */
+    default Uncertainty uncertainty(final List<ForkResult> forks) {
+        return Uncertainty.NONE;
     }
 
-    /** Returns whether the value is a percentile that is uncertain by the {@link StallRule}. */
-    default boolean isDeterminedByStalls(final ForkResult fork) {
-        return false;
+    /** Returns the value of some forks if it comes from their merged histograms, and not from the value of each. */
+    default Optional<MergedPercentile> merge(final List<ForkResult> forks) {
+        return Optional.empty();
     }
+
 
     /**
      * Returns whether the value is only a lower bound, because missing messages are recorded with the deadline as their

@@ -30,43 +30,13 @@ public final class ForkMetrics {
     /** The number of messages per iteration that were accepted but never arrived. */
     public static final String LOST = "lost";
 
-    /** The minimum number of samples beyond a percentile. With fewer samples, the percentile is marked as uncertain. */
-    static final int MIN_TAIL_SAMPLES = 10;
 
     private static final double BYTES_PER_MBIT = 1e6 / Byte.SIZE;
     private static final String SAMPLE_TIME_MODE = "sample";
 
     private ForkMetrics() {}
 
-    /**
-     * Returns a percentile of the fork's merged SampleTime samples, in nanoseconds.
-     *
-     * @param percent for example 99.
-     * @return NaN in another mode, or for a percentile above the median with fewer than ten samples beyond it.
-     */
-    public static double percentileNs(final ForkResult fork, final double percent) {
-        final Samples samples = fork.samples();
-        // The epsilon absorbs the rounding error of 100 - percent.
-        if (percent > 50 && samples.count() * (100 - percent) / 100 < MIN_TAIL_SAMPLES - 1e-6) {
-            return Double.NaN;
-        }
-        return samples.percentile(percent) * nsPerUnit(fork);
-    }
 
-    /**
-     * Returns a percentile or the maximum of a closed-loop fork, in nanoseconds.
-     *
-     * @param percentileName {@code p50} to {@code p99.99}, or {@code max}.
-     * @return NaN if there are too few samples.
-     */
-    public static double closedLoopPercentileNs(final ForkResult fork, final String percentileName) {
-        if (!Double.isNaN(mergedSecondary(fork, "service:max"))) {
-            return mergedSecondary(fork, "service:" + percentileName);
-        }
-        return percentileName.equals("max")
-                ? fork.samples().percentile(100) * nsPerUnit(fork)
-                : percentileNs(fork, Double.parseDouble(percentileName.substring(1)));
-    }
 
     /**
      * Returns the time per operation in nanoseconds: the {@link #score}, or the median of the samples in SampleTime
@@ -78,7 +48,7 @@ public final class ForkMetrics {
         final boolean isSampled = fork.result()
                 .filter(result -> result.mode().equals(SAMPLE_TIME_MODE))
                 .isPresent();
-        return isSampled ? percentileNs(fork, 50) : score(fork) * nsPerUnit(fork);
+        return (isSampled ? fork.samples().percentile(50) : score(fork)) * nsPerUnit(fork);
     }
 
     /** Returns JMH's score of a SampleTime fork in nanoseconds. Without a histogram, it is the mean of the iterations. */
@@ -175,11 +145,7 @@ public final class ForkMetrics {
 
     /** Returns the median and range of a metric over the given successful forks. */
     public static Summary summarize(final List<ForkResult> forks, final ForkMetric metric) {
-        final boolean[] isUncertain = new boolean[forks.size()];
-        for (int i = 0; i < isUncertain.length; i++) {
-            isUncertain[i] = metric.isUncertain(forks.get(i));
-        }
-        return Summary.of(forks.stream().mapToDouble(metric).toArray(), isUncertain);
+        return Summary.of(forks.stream().mapToDouble(metric).toArray());
     }
 
     /**

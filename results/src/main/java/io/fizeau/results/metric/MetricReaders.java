@@ -67,7 +67,7 @@ public final class MetricReaders {
         return fork.result()
                 .filter(result ->
                         result.mode().equals("sample") && fork.samples().count() == 0)
-                .map(result -> result.primary().median() * ForkMetrics.nsPerUnit(fork))
+                .map(result -> result.primary().percentile(50) * ForkMetrics.nsPerUnit(fork))
                 .orElse(Double.NaN);
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import java.util.Optional;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
@@ -19,27 +20,29 @@ import java.util.List;
  *     deadline as their latency, or because the fork was overloaded.
  * @param isRescaled whether the value was not measured, but follows from the ratio to a baseline that ran for more rounds.
  */
-public record MetricValue(Metric metric, double value, Summary forks, boolean isLowerBound, boolean isRescaled) {
+public record MetricValue(Metric metric, double value, Summary forks, Uncertainty uncertainty, boolean isLowerBound, boolean isRescaled) {
     /** The prefix of a rescaled value. */
     public static final String RESCALED_MARK = "*";
 
     private static final double NS_PER_MS = 1e6;
 
-    /** Aggregates the values of the forks with the metric's {@link Aggregation}. */
+    /** Aggregates the forks with the metric's {@link Aggregation}. */
     public static MetricValue of(final RowMetric rowMetric, final List<ForkResult> forks) {
+        final ForkMetric reader = rowMetric.forkMetric();
+        final double[] values = forks.stream().mapToDouble(reader).toArray();
+        final Optional<MergedPercentile> merged = reader.merge(forks);
         return new MetricValue(
-                rowMetric.metric(),
-                aggregate(
-                        rowMetric.metric(),
-                        forks.stream().mapToDouble(rowMetric::valueIn).toArray()),
-                ForkMetrics.summarize(forks, rowMetric.forkMetric()),
-                forks.stream().anyMatch(rowMetric.forkMetric()::isCensored),
+                merged.isPresent() ? rowMetric.metric().withAggregation(Aggregation.MERGED) : rowMetric.metric(),
+                merged.isPresent() ? merged.get().valueNs() : aggregate(rowMetric.metric(), values),
+                Summary.of(values),
+                reader.uncertainty(forks),
+                forks.stream().anyMatch(reader::isCensored),
                 false);
     }
 
     /** Aggregates one value per fork. */
     public static MetricValue of(final Metric metric, final double... values) {
-        return new MetricValue(metric, aggregate(metric, values), Summary.of(values), false, false);
+        return new MetricValue(metric, aggregate(metric, values), Summary.of(values), Uncertainty.NONE, false, false);
     }
 
     /** Skips values that are not finite. Uses the median instead of the geometric mean if a value is not positive. */
@@ -48,7 +51,7 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         return switch (metric.aggregation()) {
             case GEOMETRIC_MEAN -> summary.min() > 0 ? RatioEstimate.geometricMean(values) : summary.median();
             case MEDIAN -> summary.median();
-            case MAX -> summary.max();
+            case MAX, MERGED -> summary.max();
             case SUM ->
                 summary.isPresent()
                         ? Arrays.stream(values).filter(Double::isFinite).sum()
@@ -59,12 +62,12 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
     /** Returns a copy whose value is the given geometric mean. */
     public MetricValue withGeometricMean(final double mean) {
         return new MetricValue(
-                metric.withAggregation(Aggregation.GEOMETRIC_MEAN), mean, forks, isLowerBound, isRescaled);
+                metric.withAggregation(Aggregation.GEOMETRIC_MEAN), mean, forks, uncertainty, isLowerBound, isRescaled);
     }
 
     /** Returns a copy that is multiplied by a factor, and marked unless that is 1. */
     public MetricValue rescaled(final double factor) {
-        return factor == 1 ? this : new MetricValue(metric, value * factor, forks, isLowerBound, true);
+        return factor == 1 ? this : new MetricValue(metric, value * factor, forks, uncertainty, isLowerBound, true);
     }
 
     /** Returns whether a comparison has raised this value to the metric's floor. */
@@ -77,14 +80,19 @@ public record MetricValue(Metric metric, double value, Summary forks, boolean is
         return isRaised() ? forks.median() : value;
     }
 
+    /** Returns whether this is a {@link MergedPercentile}. */
+    public boolean isMerged() {
+        return metric.aggregation() == Aggregation.MERGED;
+    }
+
     /** Returns whether any fork has a value. */
     public boolean isPresent() {
         return forks.isPresent();
     }
 
-    /** Returns whether the median fork has an uncertain {@link Percentile}. */
+    /** Returns whether this is an uncertain {@link Percentile}. */
     public boolean isUncertain() {
-        return forks.isMedianUncertain();
+        return uncertainty != Uncertainty.NONE;
     }
 
     /**

@@ -135,17 +135,8 @@ public final class OpenLoopMetrics {
         return count(fork, "onTime") < rank;
     }
 
-    /**
-     * Returns whether schedule lag is a significant part of a response-time percentile.
-     *
-     * @param percentileName {@code p50} to {@code p99.99}, or {@code max}.
-     */
-    static boolean isDistortedByScheduleLag(final ForkResult fork, final String percentileName) {
-        return isLagExcessive(
-                latencyNs(fork, "scheduleLag", percentileName), latencyNs(fork, "response", percentileName));
-    }
 
-    private static boolean isLagExcessive(final double lagNs, final double responseNs) {
+    static boolean isLagExcessive(final double lagNs, final double responseNs) {
         return lagNs > Math.max(NEGLIGIBLE_SCHEDULE_LAG_NS, MAX_SCHEDULE_LAG_FRACTION * responseNs);
     }
 

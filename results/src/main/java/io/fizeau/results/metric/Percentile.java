@@ -1,5 +1,9 @@
 package io.fizeau.results.metric;
 
+import java.util.Arrays;
+import io.fizeau.results.run.Episodes;
+import io.fizeau.results.run.JmhMetric;
+import java.util.List;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
@@ -9,10 +13,8 @@ import io.fizeau.results.suite.SizeClass;
 import java.util.Optional;
 
 /**
- * A percentile of one latency distribution, in nanoseconds. It is uncertain if fewer than ten messages or episodes
- * (clusters of consecutive slow messages) lie beyond it. A response time is also uncertain if schedule lag is a
- * significant part of it. In a time-sliced fork, every percentile above p99 is uncertain. So is a percentile of the
- * message latencies that host stalls can determine ({@link StallRule}).
+ * A percentile of one latency distribution, in nanoseconds. From p90 on, the value of several forks is a
+ * {@link MergedPercentile}.
  *
  * @param latencyName the name of the distribution, such as {@code response}; {@link #CLOSED_LOOP} for the round-trip times
  *     of a closed loop.
@@ -28,6 +30,9 @@ public record Percentile(String latencyName, String percentileName) implements F
      */
     public static final double MAX_SLICED_PERCENT = 99;
 
+    /** The suffix of the secondary result with the highest percentile that has enough messages and episodes beyond it. */
+    public static final String SUPPORTED = "supported";
+
     private static final String RESPONSE = "response";
     private static final String SERVICE = "service";
     private static final String MAX = "max";
@@ -39,36 +44,93 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     @Override
     public double applyAsDouble(final ForkResult fork) {
-        final double valueNs = reportedNs(fork);
-        return Double.isNaN(valueNs) ? fromSamplesNs(fork) : valueNs;
+        final double reportedNs = ForkMetrics.mergedSecondary(fork, label(percentileName));
+        if (!Double.isNaN(reportedNs)) {
+            return reportedNs;
+        }
+        final double sampledNs = samples(fork).percentile(percent());
+        final double maxNs = ForkMetrics.mergedSecondary(fork, label(MAX));
+        if (Double.isNaN(sampledNs)) {
+            return isMerged() ? jmhPercentileNs(fork) : Double.NaN;
+        }
+        // JMH's samples include the benchmark's own clock reads, so they can exceed the recorded maximum.
+        return sampledNs > maxNs ? maxNs : sampledNs;
     }
 
     @Override
-    public boolean isUncertain(final ForkResult fork) {
-        if (Saturation.isSaturated(fork)) {
-            return false; // the queue is a single episode, but the percentile is a valid lower bound
+    public Optional<MergedPercentile> merge(final List<ForkResult> forks) {
+        return isMerged() ? Optional.of(ofAllMessages(withValue(forks))) : Optional.empty();
+    }
+
+    private boolean isMerged() {
+        return percent() >= MergedPercentile.MIN_PERCENT && percent() < 100;
+    }
+
+    private MergedPercentile ofAllMessages(final List<ForkResult> forks) {
+        final List<Samples> histograms = forks.stream().map(this::samples).toList();
+        if (histograms.stream().allMatch(histogram -> histogram.count() > 0)) {
+            return MergedPercentile.of(histograms, percent());
         }
-        if (isDeterminedByStalls(fork)) {
-            return true;
-        }
-        if (percent() > MAX_SLICED_PERCENT && Slices.isSliced(fork)) {
-            return !Double.isNaN(applyAsDouble(fork));
-        }
-        return Double.isNaN(reportedNs(fork))
-                ? !Double.isNaN(fromSamplesNs(fork))
-                : latencyName.equals(RESPONSE) && OpenLoopMetrics.isDistortedByScheduleLag(fork, percentileName);
+        // JMH has merged the forks of each file. The value of several files is at most that of the slowest.
+        final double[] valuesNs = forks.stream().mapToDouble(this).toArray();
+        return new MergedPercentile(
+                Arrays.stream(valuesNs).mapToObj(Samples::of).toList(),
+                percent(),
+                ForkMetrics.summarize(forks, fork -> score(fork, percentileName).orElse(applyAsDouble(fork))).max());
     }
 
     @Override
-    public boolean isDeterminedByStalls(final ForkResult fork) {
-        final boolean isMessageLatency = latencyName.equals(CLOSED_LOOP)
-                || latencyName.equals(RESPONSE)
-                || latencyName.equals(SERVICE)
-                || SizeClass.ofMetric(latencyName).isPresent();
-        return isMessageLatency
-                && !Saturation.isSaturated(fork)
-                && StallRule.canDetermine(fork, percent(), applyAsDouble(fork));
+    public Uncertainty uncertainty(final List<ForkResult> allForks) {
+        final List<ForkResult> forks = withValue(allForks);
+        if (forks.isEmpty() || forks.stream().anyMatch(Saturation::isSaturated)) {
+            return Uncertainty.NONE; // a queue is a single episode, but the percentile is a valid lower bound
+        }
+        final MergedPercentile merged = ofAllMessages(forks);
+        if (isMessageLatency() && StallRule.canDetermine(forks, merged)) {
+            return Uncertainty.HOST_STALLS;
+        }
+        if (percent() > MAX_SLICED_PERCENT && forks.stream().anyMatch(Slices::isSliced)) {
+            return Uncertainty.TIME_SLICES;
+        }
+        if (latencyName.equals(RESPONSE) && OpenLoopMetrics.isLagExcessive(scheduleLagNs(forks), merged.valueNs())) {
+            return Uncertainty.SCHEDULE_LAG;
+        }
+        return percent() == 100 || isSupported(forks, merged) ? Uncertainty.NONE : Uncertainty.FEW_EPISODES;
     }
+
+    private boolean isMessageLatency() {
+        return List.of(CLOSED_LOOP, RESPONSE, SERVICE).contains(latencyName) || SizeClass.ofMetric(latencyName).isPresent();
+    }
+
+    private double scheduleLagNs(final List<ForkResult> forks) {
+        final Percentile lag = new Percentile("scheduleLag", percentileName);
+        return lag.ofAllMessages(lag.withValue(forks)).valueNs();
+    }
+
+    private boolean isSupported(final List<ForkResult> forks, final MergedPercentile merged) {
+        if (forks.stream().anyMatch(fork -> samples(fork).count() == 0)) {
+            return forks.stream().allMatch(this::isSupportedInFile);
+        }
+        long count = 0;
+        long episodeCount = 0;
+        for (int i = 0; i < forks.size(); i++) {
+            count += merged.clusters().get(i).count();
+            episodeCount += forks.get(i).latencies().log(distributionName()).episodes()
+                    .map(episodes -> episodes.above(merged.valueNs()))
+                    .orElse((long) Episodes.ENOUGH);
+        }
+        return count - Samples.rank(percent(), count) >= Episodes.ENOUGH && (!isMerged() || episodeCount >= Episodes.ENOUGH);
+    }
+
+    private boolean isSupportedInFile(final ForkResult fork) {
+        return score(fork, percentileName).isPresent() && percent() <= score(fork, SUPPORTED).orElse(100.0);
+    }
+
+    private List<ForkResult> withValue(final List<ForkResult> forks) {
+        return forks.stream().filter(fork -> Double.isFinite(applyAsDouble(fork))).toList();
+    }
+
+
 
     @Override
     public boolean isCensored(final ForkResult fork) {
@@ -88,33 +150,37 @@ public record Percentile(String latencyName, String percentileName) implements F
         return percentileName.equals(MAX) ? 100 : Double.parseDouble(percentileName.substring(1));
     }
 
-    /** Returns the percentile that the fork reported, or NaN if too few samples support it. */
-    private double reportedNs(final ForkResult fork) {
-        return latencyName.equals(CLOSED_LOOP)
-                ? ForkMetrics.closedLoopPercentileNs(fork, percentileName)
-                : ForkMetrics.mergedSecondary(fork, latencyName + ':' + percentileName);
+
+
+    /** Returns the fork's latencies in nanoseconds, from its log or else from JMH's samples; none if it has neither. */
+    Samples samples(final ForkResult fork) {
+        final Samples recorded = fork.latencies().samples(distributionName());
+        return recorded.count() == 0 && isSampledByJmh(fork) ? fork.samples().times(ForkMetrics.nsPerUnit(fork)) : recorded;
     }
 
-    /**
-     * Computes the percentile from the samples, however few there are. Falls back to the maximum if there are no
-     * samples.
-     */
-    private double fromSamplesNs(final ForkResult fork) {
-        final double percent = percent();
-        final String distributionName = latencyName.equals(CLOSED_LOOP) ? SERVICE : latencyName;
-        final double maxNs = ForkMetrics.mergedSecondary(fork, distributionName + ':' + MAX);
-        if (!Double.isNaN(maxNs)) {
-            final Samples recordedSamples = fork.latencies().samples(distributionName);
-            if (recordedSamples.count() > 0) {
-                return recordedSamples.percentile(percent);
-            }
-        }
-        final Samples samples = distributionName.equals(SERVICE) ? fork.samples() : Samples.NONE;
-        if (samples.count() == 0) {
-            return maxNs;
-        }
-        // JMH's samples include the benchmark's own clock reads, so they can exceed the recorded maximum.
-        final double sampledNs = samples.percentile(percent) * ForkMetrics.nsPerUnit(fork);
-        return sampledNs > maxNs ? maxNs : sampledNs;
+    /** Returns JMH's percentile over all forks of a file in SampleTime mode; NaN in another mode. */
+    private double jmhPercentileNs(final ForkResult fork) {
+        return isSampledByJmh(fork)
+                ? fork.result().orElseThrow().primary().percentile(percent()) * ForkMetrics.nsPerUnit(fork)
+                : Double.NaN;
+    }
+
+    private boolean isSampledByJmh(final ForkResult fork) {
+        return distributionName().equals(SERVICE)
+                && ForkMetrics.nsPerUnit(fork) > 0
+                && fork.result().orElseThrow().mode().equals("sample");
+    }
+
+    /** Returns a secondary result of the distribution, over all forks of the fork's file. */
+    private Optional<Double> score(final ForkResult fork, final String suffix) {
+        return fork.result().flatMap(result -> result.secondary(label(suffix))).map(JmhMetric::score);
+    }
+
+    private String label(final String suffix) {
+        return distributionName() + ':' + suffix;
+    }
+
+    private String distributionName() {
+        return latencyName.equals(CLOSED_LOOP) ? SERVICE : latencyName;
     }
 }

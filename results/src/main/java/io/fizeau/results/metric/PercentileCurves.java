@@ -1,5 +1,9 @@
 package io.fizeau.results.metric;
 
+import java.math.BigDecimal;
+import io.fizeau.results.run.HistogramLog;
+import java.util.LinkedHashMap;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.run.CorruptLogException;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
@@ -25,18 +29,14 @@ public final class PercentileCurves {
     /** The name of the latency that JMH samples: the time per operation. */
     public static final String SAMPLED = "sample";
 
-    /** The percentiles of every curve, excluding the maximum. */
+    /** The percentiles of every curve. */
     public static final List<Double> PERCENTILES = DoubleStream.of(
                     0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 99.5, 99.9, 99.95, 99.99, 99.995, 99.999, 99.9995,
-                    99.9999, 99.99995, 99.99999)
+                    99.9999, 99.99995, 99.99999, 100)
             .boxed()
             .toList();
 
-    private static final double MAX_PERCENTILE = 100;
-    /** Absorbs rounding errors: 100 - 99.9 is slightly above 0.1. */
-    private static final double EPSILON = 1e-6;
 
-    private static final List<String> TAIL_PERCENTILES = List.of("p90", "p99", "p99.9", "p99.99");
     private static final List<String> LATENCY_ORDER = List.of("response", "service", "scheduleLag", "send", "flight");
     private static final Comparator<String> BY_DISPLAY_ORDER =
             Comparator.comparingInt(PercentileCurves::displayOrder).thenComparing(Comparator.naturalOrder());
@@ -44,110 +44,51 @@ public final class PercentileCurves {
     private PercentileCurves() {}
 
     /**
-     * Returns the curves of a row, and an error message for each unreadable log.
+     * Returns the curves of a row, and an error message for each unreadable log. Values are accurate to the recorder's three
+     * significant digits.
      *
-     * <p>Every curve has every percentile, so that all forks contribute to each; {@link CurvePoint#isUncertain} marks those
-     * with too few samples. Values are accurate to the recorder's three significant digits. A run without a manifest
-     * has only JMH's samples.
-     *
-     * @param latencyFilter selects the latencies; other logs are not opened.
+     * @param latencyFilter selects the latencies.
      */
-    public static RowCurves read(final Run run, final Row row, final Predicate<String> latencyFilter) {
-        final List<ForkCurve> curves = new ArrayList<>();
+    public static RowCurves read(final Row row, final Predicate<String> latencyFilter) {
+        final Map<String, List<ForkResult>> forksByLatency = new TreeMap<>(BY_DISPLAY_ORDER);
         final List<String> problems = new ArrayList<>();
         for (final ForkResult fork : row.successfulForks()) {
-            final Map<String, RunFile> logs = new TreeMap<>(BY_DISPLAY_ORDER);
-            if (run.hasManifest()) {
-                logs.putAll(fork.latencies().logs());
+            final Map<String, RunFile> logs = new TreeMap<>(fork.latencies().logs());
+            if (logs.isEmpty() && latencyFilter.test(SAMPLED) && fork.samples().count() > 0) {
+                forksByLatency.computeIfAbsent(SAMPLED, name -> new ArrayList<>()).add(fork);
             }
-            if (logs.isEmpty() && latencyFilter.test(SAMPLED)) {
-                addSampledCurve(fork, curves);
-            }
+            logs.keySet().removeIf(latencyFilter.negate());
             logs.forEach((latencyName, file) -> {
-                if (latencyFilter.test(latencyName)) {
-                    addLoggedCurve(fork, latencyName, file, curves, problems);
+                final HistogramLog log = fork.latencies().log(latencyName);
+                if (log.samples().count() > 0) {
+                    forksByLatency.computeIfAbsent(latencyName, name -> new ArrayList<>()).add(fork);
+                } else if (!log.problem().isEmpty()) {
+                    problems.add(file.name() + ": " + log.problem());
                 }
             });
         }
+        final Map<String, List<CurvePoint>> curves = new LinkedHashMap<>();
+        forksByLatency.forEach((name, forks) -> curves.put(name, curve(name.equals(SAMPLED) ? Percentile.CLOSED_LOOP : name, forks)));
         return new RowCurves(curves, problems);
     }
 
-    /**
-     * Returns the percentile at which the curves of a row must end: the last one before the first that the tables mark as
-     * uncertain, or 100 if they mark none.
-     */
-    public static double highestCertainPercentile(final Row row, final String latencyName) {
-        final boolean isRoundTrip =
-                latencyName.equals(SAMPLED) || (latencyName.equals("service") && !OpenLoopMetrics.isOpenLoop(row));
-        double highest = 50;
-        for (final String name : TAIL_PERCENTILES) {
-            final Percentile percentile = new Percentile(isRoundTrip ? Percentile.CLOSED_LOOP : latencyName, name);
-            if (ForkMetrics.summarize(row, percentile).isMedianUncertain()) {
-                return highest;
-            }
-            highest = percentile.percent();
-        }
-        return MAX_PERCENTILE;
-    }
 
     private static int displayOrder(final String latencyName) {
         final int index = LATENCY_ORDER.indexOf(latencyName);
         return index < 0 ? LATENCY_ORDER.size() : index;
     }
 
-    private static void addLoggedCurve(
-            final ForkResult fork,
-            final String latencyName,
-            final RunFile file,
-            final List<ForkCurve> curves,
-            final List<String> problems) {
-        try {
-            final Histogram histogram = fork.latencies().histogram(latencyName);
-            if (histogram.getTotalCount() > 0) {
-                curves.add(curve(
-                        fork,
-                        latencyName,
-                        histogram.getTotalCount(),
-                        percentile ->
-                                percentile == 0 ? histogram.getMinValue() : histogram.getValueAtPercentile(percentile),
-                        (double) histogram.getMaxValue()));
-            }
-        } catch (final CorruptLogException e) {
-            problems.add(file.name() + ": " + e.getMessage());
-        }
-    }
 
-    private static void addSampledCurve(final ForkResult fork, final List<ForkCurve> curves) {
-        final Samples samples = fork.samples();
-        final double nsPerUnit = ForkMetrics.nsPerUnit(fork);
-        if (samples.count() > 0 && !Double.isNaN(nsPerUnit)) {
-            curves.add(curve(
-                    fork,
-                    SAMPLED,
-                    samples.count(),
-                    percentile -> samples.percentile(percentile) * nsPerUnit,
-                    ForkMetrics.closedLoopPercentileNs(fork, "max")));
-        }
-    }
 
-    private static ForkCurve curve(
-            final ForkResult fork,
-            final String latencyName,
-            final long count,
-            final DoubleUnaryOperator percentileNs,
-            final double maxNs) {
+    private static List<CurvePoint> curve(final String latencyName, final List<ForkResult> forks) {
+        final long count = forks.stream().map(new Percentile(latencyName, "max")::samples).mapToLong(Samples::count).sum();
         final List<CurvePoint> points = new ArrayList<>();
-        for (final double percentile : PERCENTILES) {
-            points.add(
-                    new CurvePoint(percentile, percentileNs.applyAsDouble(percentile), tailCount(count, percentile)));
+        for (final double percent : PERCENTILES) {
+            final String name = percent == 100 ? "max" : 'p' + BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString();
+            final RowMetric metric = new RowMetric(Metrics.percentile(name), new Percentile(latencyName, name));
+            points.add(new CurvePoint(percent, MetricValue.of(metric, forks), count - Samples.rank(percent, count)));
         }
-        points.add(new CurvePoint(MAX_PERCENTILE, maxNs, 0));
-        return new ForkCurve(fork, latencyName, count, points);
+        return points;
     }
 
-    /** Returns the number of samples ranked above a percentile, using the nearest-rank method. */
-    private static long tailCount(final long count, final double percentile) {
-        final long rank = (long) Math.ceil(percentile / MAX_PERCENTILE * count - EPSILON);
-        return count - Math.max(1, rank);
-    }
 }

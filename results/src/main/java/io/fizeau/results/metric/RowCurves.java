@@ -1,11 +1,13 @@
 package io.fizeau.results.metric;
 
+import java.util.Map;
 import java.util.List;
 
 /**
  * The percentile curves of a row.
  *
- * @param curves in fork execution order, with each fork's primary latency first.
+ * @param curves the points in ascending order, by the name of the distribution, such as {@code response}, or
+ *     {@link PercentileCurves#SAMPLED}. The primary latency is first.
  * @param problems one line per skipped log, with its path in the run folder and the error.
  */
-public record RowCurves(List<ForkCurve> curves, List<String> problems) {}
+public record RowCurves(Map<String, List<CurvePoint>> curves, List<String> problems) {}

@@ -1,5 +1,7 @@
 package io.fizeau.results.metric;
 
+import java.util.List;
+import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 
@@ -30,14 +32,25 @@ public final class StallRule {
                 && ForkMetrics.summarize(row, StallMetrics::fraction).median() > MAX_STALLED_FRACTION;
     }
 
-    /**
-     * Returns whether host stalls can determine a percentile of the fork's message latencies.
-     *
-     * @param percent from 0 to 100, such as 99.
-     * @param valueNs the value of the percentile.
-     */
-    static boolean canDetermine(final ForkResult fork, final double percent, final double valueNs) {
-        return delayedFraction(fork) > (100 - percent) / 100 && valueNs <= maxDelayNs(fork);
+    /** Returns whether host stalls can determine a percentile of the message latencies, which has one cluster per fork. */
+    static boolean canDetermine(final List<ForkResult> forks, final MergedPercentile percentile) {
+        double count = 0;
+        double delayedCount = 0;
+        double tailCount = 0;
+        double explainedTailCount = 0;
+        for (int i = 0; i < forks.size(); i++) {
+            final Samples samples = percentile.clusters().get(i);
+            final double delayedFraction = delayedFraction(forks.get(i));
+            final long tailOfFork = samples.countAbove(Math.nextDown(percentile.valueNs()));
+            count += samples.count();
+            delayedCount += Double.isNaN(delayedFraction) ? 0 : delayedFraction * samples.count();
+            tailCount += tailOfFork;
+            explainedTailCount += percentile.valueNs() <= maxDelayNs(forks.get(i)) ? tailOfFork : 0;
+        }
+        // One long stall does not explain the slow messages of other forks.
+        return delayedCount / count > (100 - percentile.percent()) / 100
+                && 2 * explainedTailCount >= tailCount
+                && forks.stream().anyMatch(fork -> percentile.valueNs() <= maxDelayNs(fork));
     }
 
     /** Returns the highest latency that the fork's stalls can explain, or NaN if it recorded no stalls. */

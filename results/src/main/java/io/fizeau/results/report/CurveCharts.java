@@ -5,7 +5,7 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.CurvePoint;
-import io.fizeau.results.metric.ForkCurve;
+
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.PercentileCurves;
@@ -22,13 +22,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Builds percentile charts: the geometric mean over a row's forks at each percentile, with a min-max band. Not thread-safe. */
+/** Builds percentile charts: a row's value at each percentile, and the range of its forks. Not thread-safe. */
 final class CurveCharts {
     private static final double MEDIAN = 50;
-    private static final double MIN_TAIL_PERCENTILE = 90;
-    private static final Metric LATENCY = Metric.lowerIsBetter("latency", "latency", "ns");
     static final String DESCRIPTION =
-            "Line: geometric mean over forks at each percentile; band: min to max over all forks."
+            "Line: all messages from p90 on, and below that the geometric mean over forks; band: min to max over all forks."
                     + " The chart ends at the highest percentile that the run supports.";
 
     private final Set<String> problems = new LinkedHashSet<>();
@@ -70,7 +68,7 @@ final class CurveCharts {
     private Stream<ChartSeries> series(
             final Run run, final Row row, final double factor, final String name, final String colour) {
         final boolean isValid = Validity.of(run, row).isValid();
-        final List<ChartPoint> points = points(run, row, primaryLatencyName(row), factor, isValid);
+        final List<ChartPoint> points = points(row, primaryLatencyName(row), factor, isValid);
         return points.isEmpty()
                 ? Stream.empty()
                 : Stream.of(new ChartSeries(name + (isValid ? "" : " (INVALID)"), colour, SeriesKind.MEASURED, points));
@@ -104,55 +102,23 @@ final class CurveCharts {
         return Math.min(reachedByAll, certainInOne);
     }
 
-    /**
-     * Returns the percentiles up to the last one beyond which half of the forks have a sample; higher ones would only repeat the
-     * max. A point is certain if the tables say so and half of the forks have enough samples. Each point aggregates all forks, so
-     * the band is monotonic.
-     */
-    List<ChartPoint> points(
-            final Run run, final Row row, final String latencyName, final double factor, final boolean isValid) {
-        final RowCurves rowCurves = PercentileCurves.read(
-                run, row, name -> name.equals(latencyName) || name.equals(PercentileCurves.SAMPLED));
+    /** Returns the percentiles up to the last one that has a sample beyond it; higher ones would only repeat the max. */
+    List<ChartPoint> points(final Row row, final String latencyName, final double factor, final boolean isValid) {
+        final RowCurves rowCurves = PercentileCurves.read(row, name -> name.equals(latencyName) || name.equals(PercentileCurves.SAMPLED));
         problems.addAll(rowCurves.problems());
-        final List<ForkCurve> curves = rowCurves.curves();
         final List<ChartPoint> points = new ArrayList<>();
-        final PointKind certainKind = isValid ? PointKind.VALID : PointKind.INVALID;
-        final double highest = PercentileCurves.highestCertainPercentile(row, latencyName);
-        for (final double percentile : PercentileCurves.PERCENTILES) {
-            final List<CurvePoint> curvePoints = curves.stream()
-                    .flatMap(curve -> curve.points().stream())
-                    .filter(point -> point.percentile() == percentile)
-                    .toList();
-            final long certainCount =
-                    curvePoints.stream().filter(point -> !point.isUncertain()).count();
-            final long reachedCount =
-                    curvePoints.stream().filter(point -> point.tailCount() > 0).count();
-            final boolean isCertain = percentile <= highest && 2 * certainCount >= curvePoints.size();
-            if (!curvePoints.isEmpty() && (percentile <= MEDIAN || 2 * reachedCount >= curvePoints.size())) {
-                points.add(ChartPoint.of(
-                        percentile,
-                        MetricValue.of(
-                                LATENCY,
-                                curvePoints.stream()
-                                        .mapToDouble(point -> factor * point.valueNs())
-                                        .toArray()),
-                        isCertain ? certainKind : PointKind.UNCERTAIN,
-                        percentile < MIN_TAIL_PERCENTILE ? "" : describeTailSamples(curvePoints, certainCount)));
+        for (final CurvePoint point : rowCurves.curves().values().stream().findFirst().orElse(List.of())) {
+            final MetricValue latency = point.latency();
+            final PointKind kind = latency.isUncertain() ? PointKind.UNCERTAIN : PointKind.of(latency, isValid);
+            if (point.percentile() <= MEDIAN || point.tailCount() > 0) {
+                points.add(latency.isMerged()
+                        ? ChartPoint.of(point.percentile(), latency, kind, point.tailCount() + " beyond")
+                        : ChartPoint.of(point.percentile(), latency, kind, "").times(factor));
             }
         }
         return points;
     }
 
-    /** Describes the minimum number of samples beyond a percentile, and in how many forks it is uncertain. */
-    private static String describeTailSamples(final List<CurvePoint> curvePoints, final long certainCount) {
-        final long minTailCount =
-                curvePoints.stream().mapToLong(CurvePoint::tailCount).min().orElse(0);
-        return minTailCount + " beyond"
-                + (certainCount < curvePoints.size()
-                        ? ", uncertain in " + (curvePoints.size() - certainCount) + " of "
-                                + NumberFormats.pluralize(curvePoints.size(), "fork")
-                        : "");
-    }
 
     /** Returns the name of the distribution whose percentiles the row's table shows. */
     private static String primaryLatencyName(final Row row) {

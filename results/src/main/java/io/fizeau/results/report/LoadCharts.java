@@ -21,7 +21,7 @@ import java.util.function.Function;
 /** Charts of latency and throughput versus offered rate, from a sweep or an open loop at several rates. Stateless. */
 final class LoadCharts {
     private static final String DESCRIPTION =
-            "Latency is measured from the intended send time. Line: geometric mean over forks; band: min to"
+            "Latency is measured from the intended send time. Line: the table's value; band: min to"
                     + " max. At a rate that a fork did not sustain, the latency is a lower bound.";
 
     private LoadCharts() {}

@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import java.util.Optional;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,10 +12,16 @@ import java.util.zip.InflaterInputStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Reads the histogram log of one fork and sums its intervals, which are the measurement iterations. A truncated log is
- * rejected, because the remaining intervals would give a different distribution.
+ * The histogram log of one fork: the sum of its intervals, which are the measurement iterations. A truncated log is
+ * rejected, because the remaining intervals would give a different distribution. Immutable.
+ *
+ * @param samples the latencies in nanoseconds; none if the log is unusable.
+ * @param episodes empty if the fork did not count them.
+ * @param problem why the log is unusable; otherwise empty.
  */
-public final class HistogramLog {
+public record HistogramLog(Samples samples, Optional<Episodes> episodes, String problem) {
+    private static final long EPISODE_STEP_BYTES = 96;
+
     /** The precision of the recorder. */
     static final int SIGNIFICANT_DIGITS = 3;
 
@@ -27,16 +34,22 @@ public final class HistogramLog {
     /** Far above any real count, and low enough that sums do not overflow in practice. */
     private static final long MAX_COUNT = 1L << 48;
 
-    private HistogramLog() {}
+    static HistogramLog unusable(final String problem) {
+        return new HistogramLog(Samples.NONE, Optional.empty(), problem);
+    }
+
+    long heapBytes() {
+        return samples.heapBytes() + EPISODE_STEP_BYTES * episodes.map(steps -> steps.countsByThresholdNs().size()).orElse(0);
+    }
 
     /**
-     * Returns the sum of all intervals, in nanoseconds.
+     * Reads a log.
      *
      * @param benchmark the fully qualified name expected in the first line.
      * @param minIntervalCount the minimum number of intervals; 0 if unknown.
      * @throws CorruptLogException if the log is unusable.
      */
-    static Histogram read(final RunFile file, final String benchmark, final int minIntervalCount)
+    static HistogramLog read(final RunFile file, final String benchmark, final int minIntervalCount)
             throws CorruptLogException {
         final byte[] bytes;
         try {
@@ -51,7 +64,7 @@ public final class HistogramLog {
         }
     }
 
-    private static Histogram parse(final byte[] bytes, final String benchmark, final int minIntervalCount)
+    private static HistogramLog parse(final byte[] bytes, final String benchmark, final int minIntervalCount)
             throws CorruptLogException {
         if (bytes.length == 0) {
             throw new CorruptLogException("is empty");
@@ -67,21 +80,24 @@ public final class HistogramLog {
             throw new CorruptLogException("belongs to a different benchmark than its fork: " + firstLine);
         }
         final Histogram sum = new Histogram(SIGNIFICANT_DIGITS);
+        Optional<Episodes> episodes = Optional.empty();
         int intervalCount = 0;
         int lineStart = 0;
         for (int end = 0; end < bytes.length; end++) {
-            if (bytes[end] == '\n') {
-                // Skips comments, the legend and empty lines.
-                if ("#\"\r\n".indexOf(bytes[lineStart]) < 0) {
-                    intervalCount++;
-                    if (end - lineStart > 2 * MAX_PAYLOAD_BYTES
-                            || !addInterval(
-                                    sum, new String(bytes, lineStart, end - lineStart, StandardCharsets.ISO_8859_1))) {
-                        throw new CorruptLogException("interval " + intervalCount + " cannot be read");
-                    }
-                }
-                lineStart = end + 1;
+            if (bytes[end] != '\n') {
+                continue;
             }
+            final int length = Math.min(end - lineStart, 2 * MAX_PAYLOAD_BYTES);
+            final String line = new String(bytes, lineStart, length, StandardCharsets.ISO_8859_1);
+            if (line.startsWith('#' + Episodes.COMMENT_START)) {
+                episodes = Optional.of(Episodes.parse(line.substring(1)));
+            } else if ("#\"\r\n".indexOf(bytes[lineStart]) < 0) { // not a comment, the legend or an empty line
+                intervalCount++;
+                if (length < end - lineStart || !addInterval(sum, line)) {
+                    throw new CorruptLogException("interval " + intervalCount + " cannot be read");
+                }
+            }
+            lineStart = end + 1;
         }
         if (intervalCount == 0) {
             throw new CorruptLogException("contains no interval");
@@ -90,7 +106,7 @@ public final class HistogramLog {
             throw new CorruptLogException("is truncated: " + intervalCount + " intervals, but the fork has "
                     + minIntervalCount + " iterations");
         }
-        return sum;
+        return new HistogramLog(Samples.of(sum), episodes, "");
     }
 
     /** Adds the histogram in the last field of a line; returns false if it is invalid. */

@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import java.util.Map;
 import java.util.List;
 
 /**
@@ -7,8 +8,14 @@ import java.util.List;
  *
  * @param score JMH's aggregate over all forks.
  * @param scoreError the half-width of JMH's 99.9% confidence interval; not used for verdicts.
- * @param median JMH's median over all forks; in SampleTime the median of the samples.
+ * @param percentiles JMH's percentiles over all forks, by percent. In SampleTime, they are those of the samples. Empty for a
+ *     secondary result.
  * @param unit for example {@code ns/op}, {@code ops/s} or {@code B/op}.
  * @param forks the data of each fork.
  */
-public record JmhMetric(double score, double scoreError, double median, String unit, List<ForkData> forks) {}
+public record JmhMetric(double score, double scoreError, Map<String, Double> percentiles, String unit, List<ForkData> forks) {
+    /** Returns one of the percentiles, such as 99.9, or NaN if JMH did not write it. */
+    public double percentile(final double percent) {
+        return percentiles.getOrDefault(Double.toString(percent), Double.NaN);
+    }
+}

@@ -104,7 +104,7 @@ public final class JmhReader {
                 case "threads" -> threads = (int) readLong(json, 1);
                 case "params" -> params = JsonFile.textMap(JsonFile.tree(json, budget));
                 case "primaryMetric" -> {
-                    primary = json.isExpectedStartObjectToken() ? readMetric(json) : null;
+                    primary = json.isExpectedStartObjectToken() ? readMetric(json, true) : null;
                     json.skipChildren();
                 }
                 case "secondaryMetrics" -> readSecondaryMetrics(json, secondary);
@@ -146,14 +146,14 @@ public final class JmhReader {
         for (String label = firstField(json); label != null; label = json.nextFieldName()) {
             json.nextToken();
             budget.reserve(METRIC_BYTES + label.length());
-            metrics.put(JmhResult.normalizeLabel(label), readMetric(json));
+            metrics.put(JmhResult.normalizeLabel(label), readMetric(json, false));
         }
     }
 
-    private JmhMetric readMetric(final JsonParser json) throws IOException {
+    private JmhMetric readMetric(final JsonParser json, final boolean isPrimary) throws IOException {
         double score = Double.NaN;
         double scoreError = Double.NaN;
-        double median = Double.NaN;
+        Map<String, Double> percentiles = Map.of();
         String unit = "";
         final List<ForkData> values = new ArrayList<>();
         final List<ForkData> histograms = new ArrayList<>();
@@ -162,27 +162,27 @@ public final class JmhReader {
             switch (field) {
                 case "score" -> score = readDouble(json);
                 case "scoreError" -> scoreError = readDouble(json);
-                case "scorePercentiles" -> median = readMedian(json);
+                case "scorePercentiles" -> {
+ percentiles = isPrimary ? readPercentiles(json) : percentiles;
+ json.skipChildren();
+}
                 case "scoreUnit" -> unit = readText(json);
                 case "rawData" -> forEachElement(json, () -> values.add(readForkValues(json)));
                 case "rawDataHistogram" -> forEachElement(json, () -> histograms.add(readForkSamples(json)));
                 default -> json.skipChildren();
             }
         }
-        return new JmhMetric(score, scoreError, median, unit, histograms.isEmpty() ? values : histograms);
+        return new JmhMetric(score, scoreError, percentiles, unit, histograms.isEmpty() ? values : histograms);
     }
 
-    private static double readMedian(final JsonParser json) throws IOException {
-        double median = Double.NaN;
+    private Map<String, Double> readPercentiles(final JsonParser json) throws IOException {
+        final Map<String, Double> percentiles = new HashMap<>();
         for (String percent = firstField(json); percent != null; percent = json.nextFieldName()) {
             json.nextToken();
-            if (percent.equals("50.0")) {
-                median = readDouble(json);
-            } else {
-                json.skipChildren();
-            }
+            budget.reserve(ARRAY_BYTES + ELEMENT_BYTES + percent.length());
+            percentiles.put(percent, readDouble(json));
         }
-        return median;
+        return percentiles;
     }
 
     private ForkData readForkValues(final JsonParser json) throws IOException {

@@ -33,7 +33,7 @@ public final class RecordedLatencies {
     private final Optional<RunFile> sequenceFile;
     private final String benchmark;
     private final int intervalCount;
-    private final Map<String, Samples> cache = new ConcurrentHashMap<>();
+    private final Map<String, HistogramLog> cache = new ConcurrentHashMap<>();
 
     private RecordedLatencies(
             final Map<String, RunFile> logs,
@@ -86,22 +86,13 @@ public final class RecordedLatencies {
      * unusable.
      */
     public Samples samples(final String latencyName) {
-        return benchmark.isEmpty() ? Samples.NONE : cache.computeIfAbsent(latencyName, this::read);
+        return log(latencyName).samples();
     }
 
-    /**
-     * Reads the histogram of a latency from its log.
-     *
-     * @throws CorruptLogException if the log is missing or unusable.
-     */
-    public Histogram histogram(final String latencyName) throws CorruptLogException {
-        final RunFile log = logs.get(latencyName);
-        if (log == null) {
-            throw new CorruptLogException("does not exist");
-        }
-        // An iteration without messages of a size class, has no interval.
-        final boolean isSparse = latencyName.startsWith(SizeClass.ID_PREFIX);
-        return HistogramLog.read(log, benchmark, isSparse ? 0 : intervalCount);
+    /** Returns the content of a latency's log, which is read once. */
+    public HistogramLog log(final String latencyName) {
+        final RunFile file = logs.get(latencyName);
+        return file == null ? HistogramLog.unusable("does not exist") : cache.computeIfAbsent(latencyName, name -> read(name, file));
     }
 
     /** Returns whether the fork recorded its latency over time. */
@@ -161,23 +152,15 @@ public final class RecordedLatencies {
         }
     }
 
-    private Samples read(final String latencyName) {
-        final RunFile log = logs.get(latencyName);
-        if (log == null) {
-            return Samples.NONE;
-        }
+    private HistogramLog read(final String latencyName, final RunFile file) {
+        // An iteration without messages of a size class has no interval.
+        final boolean isSparse = latencyName.startsWith(SizeClass.ID_PREFIX);
         try {
-            final Samples.Builder builder = new Samples.Builder();
-            histogram(latencyName)
-                    .recordedValues()
-                    .forEach(value ->
-                            builder.add((double) value.getValueIteratedTo(), value.getCountAddedInThisIterationStep()));
-            final Samples result = builder.build();
-            log.budget().reserve(result.heapBytes());
-            return result;
-        } catch (final CorruptLogException ignored) {
-            // PercentileCurves reports the error. Callers fall back to the fork's max.
-            return Samples.NONE;
+            final HistogramLog log = HistogramLog.read(file, benchmark, isSparse ? 0 : intervalCount);
+            file.budget().reserve(log.heapBytes());
+            return log;
+        } catch (final CorruptLogException e) {
+            return HistogramLog.unusable(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.fizeau.results.run;
 
+import org.HdrHistogram.Histogram;
+import java.util.List;
 import java.util.Arrays;
+import org.HdrHistogram.HistogramIterationValue;
 import java.util.Collection;
 import java.util.TreeMap;
 
@@ -64,12 +67,26 @@ public final class Samples {
         }
     }
 
+    /** Returns a single sample. */
+    public static Samples of(final double value) {
+        return new Samples(new double[] {value}, new long[] {1});
+    }
+
+    /** Copies a histogram. As in its own percentiles, a bucket stands for its highest value. */
+    public static Samples of(final Histogram histogram) {
+        final Builder builder = new Builder();
+        for (final HistogramIterationValue bucket : histogram.recordedValues()) {
+            builder.add((double) bucket.getValueIteratedTo(), bucket.getCountAddedInThisIterationStep());
+        }
+        return builder.build();
+    }
+
     /** Merges histograms exactly, such as the iterations of one fork. */
     public static Samples merge(final Collection<Samples> parts) {
         return parts.stream().reduce(NONE, Samples::mergeWith);
     }
 
-    /** Merges in linear time, because every table merges the histograms of many forks. */
+    /** Merges in linear time. */
     private Samples mergeWith(final Samples other) {
         if (count() == 0 || other.count() == 0) {
             return count() == 0 ? other : this;
@@ -119,12 +136,48 @@ public final class Samples {
         if (values.length == 0) {
             return Double.NaN;
         }
-        // 99.9 / 100 * 1000 is slightly above 999, so snap ranks within rounding error to the integer.
-        final double exactRank = percent / 100 * count();
-        final long nearestRank = Math.round(exactRank);
-        final long rank = Math.abs(exactRank - nearestRank) < 1e-6 ? nearestRank : (long) Math.ceil(exactRank);
-        final int index = Arrays.binarySearch(cumulativeCounts, Math.max(1, rank));
+        final int index = Arrays.binarySearch(cumulativeCounts, rank(percent, count()));
         return values[index >= 0 ? index : -index - 1];
+    }
+
+    /** Returns the {@link #percentile(double)} of the {@link #merge} of non-negative values, without building that. */
+    public static double percentile(final List<Samples> parts, final double percent) {
+        final long count = parts.stream().mapToLong(Samples::count).sum();
+        final long tailCount = count - rank(percent, count);
+        // Non-negative doubles have the order of their bits, so this bisection ends exactly on a sample.
+        long low = 0;
+        long high = Double.doubleToLongBits(Double.POSITIVE_INFINITY);
+        while (low < high) {
+            final long middle = (low + high) >>> 1;
+            long countAbove = 0;
+            for (final Samples part : parts) {
+                countAbove += part.countAbove(Double.longBitsToDouble(middle));
+            }
+            if (countAbove > tailCount) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return count == 0 ? Double.NaN : Double.longBitsToDouble(low);
+    }
+
+    /** Returns the rank of a percentile among a number of samples, from 1. */
+    public static long rank(final double percent, final long count) {
+        // 99.9 / 100 * 1000 is slightly above 999.
+        return Math.max(1, (long) Math.ceil(percent / 100 * count - 1e-6));
+    }
+
+    /** Returns the number of samples that are greater than a value. */
+    public long countAbove(final double value) {
+        final int found = Arrays.binarySearch(values, value);
+        final int index = found >= 0 ? found : -found - 2;
+        return index < 0 ? count() : count() - cumulativeCounts[index];
+    }
+
+    /** Returns the samples in another unit; the factor must be positive. */
+    public Samples times(final double factor) {
+        return factor == 1 ? this : new Samples(Arrays.stream(values).map(value -> value * factor).toArray(), cumulativeCounts);
     }
 
     /** Returns the arithmetic mean, or NaN if there are no samples. */

@@ -1,5 +1,9 @@
 package io.fizeau.results.slo;
 
+import java.util.function.Function;
+import io.fizeau.results.metric.MergedPercentile;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.NumberFormats;
@@ -20,7 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The verdict on one row. A row meets or fails the limits only if all its forks agree. Immutable.
+ * The verdict on one row. A percentile from p90 on meets or fails its limit only if its whole confidence interval does.
+ * For anything else, all forks must agree. Immutable.
  *
  * @param reason a few words; empty if the requirements are met.
  */
@@ -47,29 +52,44 @@ public record SloCheck(SloVerdict verdict, String reason) {
             return undecided("the run is incomplete");
         }
         final Validity validity = evaluation.validity(member);
-        final SloCheck forks = ofForks(member.row(), limits);
+        final SloCheck check = ofRow(member.row(), limits);
         // A missed rate or lost messages invalidate a row's latencies, but they are a result of the transport.
         final Optional<Finding> invalidReason = validity.filter(
-                        kind -> forks.verdict != SloVerdict.FAILS || kind.category() != FindingCategory.DELIVERY)
+                        kind -> check.verdict != SloVerdict.FAILS || kind.category() != FindingCategory.DELIVERY)
                 .firstReason();
         return invalidReason
                 .map(finding -> undecided("invalid: " + finding.label()))
-                .orElse(forks);
+                .orElse(check);
     }
 
-    private static SloCheck ofForks(final Row row, final List<SloLimit> limits) {
-        final List<SloCheck> checks =
-                row.forks().stream().map(fork -> ofFork(row, fork, limits)).toList();
-        if (checks.size() < 2) {
+    private static SloCheck ofRow(final Row row, final List<SloLimit> limits) {
+        if (row.forks().size() < 2) {
             return undecided("fewer than two forks");
         }
+        final List<SloCheck> checks = new ArrayList<>(List.of(ofForks(row.forks(), SloCheck::ofDelivery)));
+        for (final SloLimit limit : limits) {
+            checks.add(ofPercentile(row, limit.name(), limit.limitNs()));
+            // A lower percentile can show a failure where the limited one is uncertain.
+            for (int i = Metrics.PERCENTILES.indexOf(limit.name()) - 1; i >= 0; i--) {
+                Optional.of(ofPercentile(row, Metrics.PERCENTILES.get(i), limit.limitNs()))
+                        .filter(check -> check.verdict == SloVerdict.FAILS)
+                        .ifPresent(checks::add);
+            }
+        }
+        return first(checks, SloVerdict.FAILS).or(() -> first(checks, SloVerdict.UNDECIDED)).orElse(MET);
+    }
+
+    private static Optional<SloCheck> first(final List<SloCheck> checks, final SloVerdict verdict) {
+        return checks.stream().filter(check -> check.verdict == verdict).findFirst();
+    }
+
+    private static SloCheck ofForks(final List<ForkResult> forks, final Function<ForkResult, SloCheck> ofFork) {
+        final List<SloCheck> checks = forks.stream().map(ofFork).toList();
         final List<SloCheck> failures = checks.stream()
                 .filter(check -> check.verdict == SloVerdict.FAILS)
                 .toList();
         if (failures.isEmpty()) {
-            return checks.stream()
-                    .filter(check -> check.verdict == SloVerdict.UNDECIDED)
-                    .findFirst()
+            return first(checks, SloVerdict.UNDECIDED)
                     .orElse(MET);
         }
         final String reasons = String.join(
@@ -79,7 +99,7 @@ public record SloCheck(SloVerdict verdict, String reason) {
                 : undecided(reasons + " in " + failures.size() + " of " + checks.size() + " forks");
     }
 
-    private static SloCheck ofFork(final Row row, final ForkResult fork, final List<SloLimit> limits) {
+    private static SloCheck ofDelivery(final ForkResult fork) {
         if (Saturation.isSaturated(fork)) {
             return fails("saturated");
         }
@@ -89,35 +109,35 @@ public record SloCheck(SloVerdict verdict, String reason) {
         if (OpenLoopMetrics.missingCount(fork) > 0 || ForkMetrics.count(fork, ForkMetrics.LOST) > 0) {
             return fails("messages missing");
         }
-        for (final SloLimit limit : limits) {
-            final Optional<String> exceeding = exceedingPercentile(row, fork, limit);
-            if (exceeding.isPresent()) {
-                return fails(exceeding.get() + " over " + NumberFormats.duration((double) limit.limitNs()));
-            }
-        }
-        final double maxNs = RowMetrics.read(row, Metrics.MAX).forkMetric().applyAsDouble(fork);
-        for (final SloLimit limit : limits) {
-            final ForkMetric latency = RowMetrics.read(row, limit.metric()).forkMetric();
-            // If every message was within the limit, neither stalls nor a small sample put that in doubt.
-            final boolean isCertain = maxNs <= limit.limitNs() || !latency.isUncertain(fork);
-            if (Double.isNaN(latency.applyAsDouble(fork)) || !isCertain || latency.isCensored(fork)) {
-                return undecided(limit.name() + " is uncertain");
-            }
-        }
         return MET;
     }
 
-    /** Returns the highest percentile, up to the limited one, that is certain and exceeds the limit. */
-    private static Optional<String> exceedingPercentile(final Row row, final ForkResult fork, final SloLimit limit) {
-        for (int i = Metrics.PERCENTILES.indexOf(limit.name()); i >= 0; i--) {
-            final String name = Metrics.PERCENTILES.get(i);
-            final ForkMetric latency =
-                    RowMetrics.read(row, Metrics.percentile(name)).forkMetric();
-            if (latency.applyAsDouble(fork) > limit.limitNs() && !latency.isUncertain(fork)) {
-                return Optional.of(name);
-            }
+    private static SloCheck ofPercentile(final Row row, final String name, final long limitNs) {
+        final RowMetric metric = RowMetrics.read(row, Metrics.percentile(name));
+        final List<ForkResult> forks = row.successfulForks();
+        final MetricValue value = MetricValue.of(metric, forks);
+        // If every message was within the limit, neither stalls nor a small sample put that in doubt.
+        if (RowMetrics.value(row, Metrics.MAX).value() <= limitNs && !value.isLowerBound()) {
+            return MET;
         }
-        return Optional.empty();
+        final SloCheck uncertain = undecided(name + " is uncertain");
+        if (!value.isPresent() || value.uncertainty().isBias()) {
+            return uncertain;
+        }
+        final SloCheck within = value.isUncertain() || value.isLowerBound() ? uncertain : MET;
+        final SloCheck beyond = fails(name + " over " + NumberFormats.duration((double) limitNs));
+        final Optional<MergedPercentile> merged = metric.forkMetric().merge(forks);
+        if (merged.isEmpty()) {
+            return ofForks(forks, fork -> metric.valueIn(fork) > limitNs ? beyond : within);
+        }
+        final double lowNs = merged.get().lowNs();
+        final double highNs = merged.get().highNs();
+        if (lowNs > limitNs) {
+            return beyond;
+        }
+        return highNs <= limitNs
+                ? within
+                : undecided(name + " is between " + NumberFormats.duration(lowNs) + " and " + NumberFormats.duration(highNs));
     }
 
     private static SloCheck fails(final String reason) {

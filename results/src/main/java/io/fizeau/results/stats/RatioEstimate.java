@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The ratio of two geometric means, candidate over baseline, with its confidence interval. Immutable.
+ * The ratio of two values, candidate over baseline, with its confidence interval. The factories compare geometric means. Immutable.
  *
  * <p>All calculations use logarithms, which makes the ratio symmetric and multiplicative noise additive. With the
  * difference of the means m, its standard error e and &nu; degrees of freedom, the ratio is exp(m) and the interval is
@@ -74,14 +74,18 @@ public record RatioEstimate(
         return estimate(logs(base), logs(candidate), new double[0], new double[0]);
     }
 
+    /** Returns the estimate for a side with fewer than two values. */
+    public static RatioEstimate withoutInterval(final int pairs, final int baseCount, final int candidateCount, final double ratio) {
+        return new RatioEstimate(pairs, baseCount, candidateCount, ratio, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+    }
+
     private static RatioEstimate estimate(
             final double[] x, final double[] y, final double[] pairedX, final double[] pairedY) {
         final int pairs = pairedX.length;
         final double meanLog = mean(y) - mean(x);
         final double ratio = Math.exp(meanLog);
         if (x.length < 2 || y.length < 2) {
-            return new RatioEstimate(
-                    pairs, x.length, y.length, ratio, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+            return withoutInterval(pairs, x.length, y.length, ratio);
         }
         final double error = Math.sqrt(squaredStandardError(x, y, pairedX, pairedY));
         if (error < EPSILON) {
@@ -168,13 +172,13 @@ public record RatioEstimate(
         if (!(standardError > 0)) {
             return this;
         }
-        return withFactor(Math.exp(
-                TDistribution.of(degreesOfFreedom).inverseSurvivalProbability((1 - level) / 2) * standardError));
+        final double factor = Math.exp(TDistribution.of(degreesOfFreedom).inverseSurvivalProbability((1 - level) / 2) * standardError);
+        return withBounds(ratio / factor, ratio * factor);
     }
 
     /** Returns a copy whose {@link #halfWidth} is at least the given fraction, for an error that repetition does not reduce. */
     public RatioEstimate withMinHalfWidth(final double fraction) {
-        return halfWidth() < fraction ? withFactor(1 + fraction) : this;
+        return fraction > 0 ? withBounds(Math.min(low, ratio / (1 + fraction)), Math.max(high, ratio * (1 + fraction))) : this;
     }
 
     /** Returns whether the interval excludes 1. */
@@ -182,22 +186,20 @@ public record RatioEstimate(
         return low > 1 + EPSILON || high < 1 - EPSILON;
     }
 
-    private RatioEstimate withFactor(final double factor) {
+    private RatioEstimate withBounds(final double newLow, final double newHigh) {
         return new RatioEstimate(
                 pairs,
                 baseCount,
                 candidateCount,
                 ratio,
-                ratio / factor,
-                ratio * factor,
-                pValue,
+                newLow, newHigh, pValue,
                 standardError,
                 degreesOfFreedom);
     }
 
-    /** Returns the distance from the ratio to its upper confidence limit as a fraction, or NaN without an interval. */
+    /** Returns the distance from the ratio to its farther confidence limit as a fraction, or NaN without an interval. */
     public double halfWidth() {
-        return high / ratio - 1;
+        return Math.max(high / ratio, ratio / low) - 1;
     }
 
     /**

@@ -70,7 +70,7 @@ final class PartFiles {
         return switch (table) {
             case METRICS -> " ORDER BY metric, run, row";
             case FORKS -> " ORDER BY metric, run, row, fork";
-            case PERCENTILES -> " ORDER BY latency, run, row, fork, percentile";
+            case PERCENTILES -> " ORDER BY latency, run, row, percentile";
             case ROWS, FINDINGS -> " ORDER BY run, row";
             case RUNS, VARIANTS, BRACKETS -> " ORDER BY run";
         };

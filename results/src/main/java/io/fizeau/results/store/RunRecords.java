@@ -1,12 +1,13 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.metric.CurvePoint;
-import io.fizeau.results.metric.ForkCurve;
+
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.RowCurves;
@@ -172,22 +173,9 @@ final class RunRecords {
                 addFork(rowIndex, row, fork, rowMetric, validity.isValid());
             }
         }
-        final RowCurves curves = PercentileCurves.read(run, row, latency -> true);
+        final RowCurves curves = PercentileCurves.read(row, latency -> true);
         problems.addAll(curves.problems());
-        final Map<String, Double> highestCertain = new LinkedHashMap<>();
-        for (final ForkCurve curve : curves.curves()) {
-            final double limit = highestCertain.computeIfAbsent(
-                    curve.latencyName(), name -> PercentileCurves.highestCertainPercentile(row, name));
-            for (final CurvePoint point : curve.points()) {
-                addPercentile(
-                        rowIndex,
-                        row,
-                        curve,
-                        point,
-                        validity.isValid(),
-                        point.isUncertain() || point.percentile() > limit);
-            }
-        }
+        curves.curves().forEach((name, points) -> points.forEach(point -> addPercentile(rowIndex, key, name, point, validity.isValid())));
     }
 
     private void addMetric(final long rowIndex, final RowKey key, final MetricValue value, final boolean isValid) {
@@ -228,27 +216,13 @@ final class RunRecords {
                 rowMetric.direction().label(),
                 value,
                 isValid,
-                rowMetric.forkMetric().isUncertain(fork));
+                rowMetric.forkMetric().uncertainty(List.of(fork)) != Uncertainty.NONE);
     }
 
-    private void addPercentile(
-            final long rowIndex,
-            final Row row,
-            final ForkCurve curve,
-            final CurvePoint point,
-            final boolean isValid,
-            final boolean isUncertain) {
-        addRowRecord(
-                StoreTable.PERCENTILES,
-                rowIndex,
-                row.key(),
-                (long) curve.fork().entry().index(),
-                curve.latencyName(),
-                point.percentile(),
-                finiteOrNull(point.valueNs()),
-                point.tailCount(),
-                isValid,
-                isUncertain);
+    private void addPercentile(final long rowIndex, final RowKey key, final String latencyName, final CurvePoint point, final boolean isValid) {
+        final MetricValue latency = point.latency();
+        addRowRecord(StoreTable.PERCENTILES, rowIndex, key, latencyName, point.percentile(), finiteOrNull(latency.value()),
+                finiteOrNull(latency.forks().min()), finiteOrNull(latency.forks().max()), point.tailCount(), isValid, latency.isUncertain());
     }
 
     private void addFinding(final long rowIndex, final Row row, final Finding finding) {

@@ -5,7 +5,8 @@ public enum MetricKind {
     /** A median, a mean or a rate. The gate passes only if it excludes a regression of this metric. */
     CENTRAL,
     /**
-     * The 99th or a higher percentile, or any percentile beside the score of a JMH jar.
+     * The 99th or a higher percentile, any percentile beside the score of a JMH jar, or the p50 of an open loop beside a
+     * closed one.
      * It can fail the gate. A shared host rarely resolves it, so the gate waits for it only
      * if the user selects it.
      */

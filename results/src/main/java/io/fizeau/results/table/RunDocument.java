@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 final class RunDocument {
     /** The meaning of {@code ~}, for the legend of every table. */
     static final String UNCERTAINTY_LEGEND =
-            "host stalls can determine it, some forks have fewer than ten messages or episodes beyond the percentile (use longer forks), schedule lag is high, or it is beyond p99 and time-sliced.";
+            "host stalls can determine it, fewer than ten messages or episodes lie beyond the percentile (measure for longer), schedule lag is high, or it is beyond p99 and time-sliced.";
 
     private static final String RESCALED_LEGEND =
             "* marks a row that stopped early: its ratio times the baseline's value in all rounds.";
@@ -355,7 +355,7 @@ final class RunDocument {
         final Set<String> legend = new LinkedHashSet<>();
         legend.add(Document.joinNonEmpty(
                 " ",
-                "Times and rates are geometric means over forks; range: lowest to highest fork.",
+                "Times and rates are geometric means over forks, and from p90 on, percentiles of all messages; range: lowest to highest fork.",
                 perMessageHeadings.isEmpty() ? "" : perMessageHeadings + ": client/server.",
                 hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : "",
                 hasRescaledValue() ? RESCALED_LEGEND : ""));

@@ -227,7 +227,7 @@ public final class SloTable implements CommandOutput {
         lines.add(
                 hasTable
                         ? new LabeledText(
-                                "legend", "range: over the forks, which must all agree for a verdict. ~: uncertain.")
+                                "legend", "range: over the forks. A tail is judged by its 95% confidence interval. ~: uncertain.")
                         : new LabeledText("more", "--full prints the latencies."));
         return lines;
     }

@@ -237,7 +237,7 @@ final class SweepDocument {
     }
 
     private String legend() {
-        return "Latency from the intended send time, geometric mean over forks. lag: schedule lag of the load generator."
+        return "Latency from the intended send time; tails are those of all messages. lag: schedule lag of the load generator."
                 + " >=: saturated, so this is a lower bound. ~: host stalls, too few samples, or schedule lag. A rate is sustained if sends"
                 + " and responses kept up with it, no backlog grew and no guarantee was violated"
                 + (sweep.slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");

@@ -201,21 +201,20 @@ class CompareCommandTest {
     @Test
     void shouldFailAGateWhereHalfOfTheForksAreSlowAndHaveFewMessages() {
         final String fast = "[[20000, 1950], [59000, 50]]";
-        final List<Path> runs = runs(fast, fast, "[[20000, 120], [1e8, 3]]");
+        final List<Path> runs = runs(fast, fast, "[[20000, 120], [1e8, 30]]");
         assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(1);
         assertThat(out.toString())
                 .containsPattern("p50 .*same")
-                .containsPattern("p99 +59.0 us +~2.43 ms .*slower")
-                .contains("candidate: p99 is uncertain in 6 of 12 forks: host stalls, too few messages");
+                .containsPattern("p99 +59.0 us +100 ms .*slower");
     }
 
     @Test
     void shouldFailAGateWhereTheCandidateHasTooFewMessagesForAPercentileOfTheBase() {
-        final List<Path> runs = runs("[[20000, 1950], [59000, 50]]", "[[20000, 120], [59000, 3]]");
+        final List<Path> runs = runs("[[20000, 1950], [59000, 50]]", "[[20000, 60], [59000, 3]]");
         assertThat(execute("compare", runs, "--fail-on-regression", "--metric=p50,p99"))
                 .isEqualTo(3);
-        assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us .*uncertain");
-        assertThat(err.toString()).contains("p99: the percentile is uncertain").hasLineCount(2);
+        assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us .*unclear");
+        assertThat(err.toString()).contains("p99: ~59.0 us is uncertain: fewer than ten").hasLineCount(2);
         assertThat(execute("compare", runs, "--fail-on-regression")).isZero();
         assertThat(err.toString()).contains("PASSED", "required only if --metric names them: p99");
     }

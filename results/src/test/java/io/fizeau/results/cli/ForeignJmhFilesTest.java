@@ -54,7 +54,7 @@ class ForeignJmhFilesTest {
         assertThat(execute("show", file("old.json", entry("p.B.one", "\"mode\": \"sample\",", means))))
                 .isZero();
         assertThat(out.toString())
-                .containsPattern("mean time range +JMH's median")
+                .containsPattern("mean time range +p99 +JMH's median")
                 .containsPattern("B\\.one +110 us .* 241 ns");
         final String without = "\"rawData\": [[61149.0, 242646.0], [69871.0, 88733.0]]";
         execute("show", file("older.json", entry("p.B.one", "\"mode\": \"sample\",", without)));

@@ -45,12 +45,11 @@ class OpenLoopResultsTest {
     }
 
     @Test
-    void shouldGiveNoVerdictFromTooFewEpisodes() {
+    void shouldMarkAPercentileBeyondTheSupportedOneAndStillTestIt() {
         row("tcp-nio", round -> p99(400));
-        // A fork omits a percentile with too few episodes.
-        row("udp", round -> Map.of("response:max", 2e7 + round));
-        assertSecondRow(Verdict.UNCERTAIN);
-        assertThat(execute("show", builder.write())).containsPattern("udp .*(~20.0 ms +){2}.*uncertain");
+        row("udp", round -> Map.of("response:p99", 2e7, "response:max", 3e7, "response:supported", 90.0));
+        assertSecondRow(Verdict.WORSE);
+        assertThat(execute("show", builder.write())).containsPattern("udp .*~20.0 ms .*slower");
     }
 
     @ParameterizedTest

@@ -32,9 +32,9 @@ class ShowSloTest {
     /** Each word describes one of the forks. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            tcp-nio | fast fast equal           | 0 | MEETS     | ''
+            tcp-nio | close close close         | 0 | MEETS     | ''
             tcp-nio | slow slow                 | 1 | FAILS     | p99 over 100 us
-            tcp-nio | fast fast fast slow       | 3 | UNDECIDED | p99 over 100 us in 1 of 4 forks
+            tcp-nio | fast fast fast slow       | 3 | UNDECIDED | p99 is between 29.3 us and 220 us
             tcp-nio | fast                      | 3 | UNDECIDED | fewer than two forks
             tcp-nio | fast fast fast lagging    | 3 | UNDECIDED | p99 is uncertain
             tcp-nio | fast fast fast lowMax     | 0 | MEETS     | ''
@@ -47,7 +47,7 @@ class ShowSloTest {
             udp     | lossy lossy               | 1 | FAILS     | messages missing
             udp     | fast fast fast lossy      | 3 | UNDECIDED | messages missing in 1 of 4 forks
             """)
-    void shouldDecideOnlyIfAllForksAgree(
+    void shouldDecideOnlyOnClearEvidence(
             final String transport, final String forks, final int status, final String verdict, final String reason)
             throws IOException {
         addOpenLoop(transport, "10k", forks);
@@ -171,7 +171,7 @@ class ShowSloTest {
         for (final String fork : forks.split(" ", -1)) {
             switch (fork) {
                 case "fast" -> run.openLoop(round, spec, rate, 10_000, 10_000, 0, 15_000, 30_000);
-                case "equal" -> run.openLoop(round, spec, rate, 10_000, 10_000, 0, 15_000, 100_000);
+                case "close" -> run.openLoop(round, spec, rate, 10_000, 10_000, 0, 15_000, 99_000);
                 case "slow" -> run.openLoop(round, spec, rate, 10_000, 10_000, 0, 15_000, 101_000);
                 case "lagging" -> run.openLoop(round, spec, rate, 10_000, 10_000, 0, 15_000, 60_000, 40_000);
                 case "lowMax" -> run.openLoop(round, spec, rate, 10_000, 10_000, 0, 15_000, 30_000, 20_000);

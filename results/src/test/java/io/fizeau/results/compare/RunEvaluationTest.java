@@ -251,13 +251,9 @@ class RunEvaluationTest {
                 .extracting(RowKey::transport)
                 .containsExactlyInAnyOrder("baseline", "noisy");
         assertThat(evaluation.comparisons())
-                .filteredOn(comparison -> comparison.row().transport().equals("slow"))
-                .extracting(MetricComparison::verdict)
-                .containsOnly(Verdict.WORSE);
+                .filteredOn(comparison -> comparison.row().transport().equals("slow")).extracting(MetricComparison::verdict).containsExactly(Verdict.WORSE, Verdict.UNEQUAL_ROUNDS);
         assertThat(evaluate("slow").comparisons())
-                .filteredOn(comparison -> comparison.row().transport().equals("baseline"))
-                .extracting(MetricComparison::verdict)
-                .containsOnly(Verdict.BETTER);
+                .filteredOn(comparison -> comparison.row().transport().equals("baseline")).extracting(MetricComparison::verdict).containsExactly(Verdict.BETTER, Verdict.UNEQUAL_ROUNDS);
     }
 
     @Test

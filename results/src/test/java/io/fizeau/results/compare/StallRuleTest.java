@@ -1,5 +1,8 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.Uncertainty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
@@ -141,8 +144,8 @@ class StallRuleTest {
                 .toList();
 
         assertThat(rows).filteredOn(OpenLoopMetrics::isOpenLoop).isNotEmpty().allSatisfy(row -> {
-            assertThat(row.successfulForks()).anyMatch(Percentile.of(row, "p99")::isDeterminedByStalls);
-            assertThat(row.successfulForks()).noneMatch(Percentile.of(row, "p50")::isDeterminedByStalls);
+            assertThat(row.successfulForks()).anyMatch(fork -> Percentile.of(row, "p99").uncertainty(List.of(fork)) == Uncertainty.HOST_STALLS);
+            assertThat(RowMetrics.value(row, Metrics.P50).isUncertain()).isFalse();
         });
     }
 
@@ -152,7 +155,7 @@ class StallRuleTest {
 
     private boolean isUncertain(final String percentileName) {
         final Row row = RunReader.read(builder.write()).rows().get(0);
-        return Percentile.of(row, percentileName).isUncertain(row.forks().get(0));
+        return RowMetrics.value(row, Metrics.percentile(percentileName)).isUncertain();
     }
 
     private void stream(final String transport, final double stalledFraction, final double rate) {

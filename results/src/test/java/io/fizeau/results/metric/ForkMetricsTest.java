@@ -18,18 +18,9 @@ class ForkMetricsTest {
     @Test
     void shouldMergeIterationsAndNotAverageTheirPercentiles() {
         final ForkResult fork = only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 3]]", "[[200, 1]]"));
-        assertThat(ForkMetrics.percentileNs(fork, 50)).isEqualTo(100);
+        assertThat(ForkMetrics.timeNs(fork)).isEqualTo(100);
     }
 
-    @Test
-    void shouldRequireTenSamplesBeyondPercentile() {
-        assertThat(ForkMetrics.percentileNs(
-                        only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 989], [500, 10]]")), 99))
-                .isNaN();
-        assertThat(ForkMetrics.percentileNs(
-                        only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 989], [500, 11]]")), 99))
-                .isEqualTo(500);
-    }
 
     @Test
     void shouldTakeTheRateOverALinkFromTheMeanGoodputOfTheIterations() {

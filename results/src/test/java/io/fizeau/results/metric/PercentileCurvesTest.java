@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -30,18 +31,16 @@ class PercentileCurvesTest {
         twoForks();
         HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.CLOSED, THOUSAND, NEXT_THOUSAND);
 
-        final ForkCurve curve = curves().get(0);
+        final List<CurvePoint> curve = curves().getOrDefault("service", List.of());
 
-        assertThat(curve.latencyName()).isEqualTo("service");
-        assertThat(curve.count()).isEqualTo(2_000);
-        assertThat(curve.points()).hasSize(PercentileCurves.PERCENTILES.size() + 1);
-        assertThat(curve.points().stream().filter(point -> !point.isUncertain()))
+        assertThat(curve).hasSize(PercentileCurves.PERCENTILES.size());
+        assertThat(curve.stream().filter(point -> !point.latency().isUncertain()))
                 .extracting(CurvePoint::percentile)
                 .containsExactly(0.0, 10.0, 20.0, 30.0, 40.0, 50.0, 60.0, 70.0, 80.0, 90.0, 95.0, 99.0, 99.5, 100.0);
         assertThat(value(curve, 50)).isCloseTo(1_000, within(1.0));
         assertThat(value(curve, 99)).isCloseTo(1_980, within(1.0));
         assertThat(value(curve, 100)).isCloseTo(2_000, within(1.0));
-        assertThat(curve.points())
+        assertThat(curve)
                 .extracting(CurvePoint::tailCount)
                 .contains(1_000L, 200L, 20L, 10L)
                 .endsWith(0L);
@@ -55,10 +54,8 @@ class PercentileCurvesTest {
                 .rounds(1, 1)
                 .write();
 
-        final ForkCurve curve = curves().get(0);
+        final List<CurvePoint> curve = curves().getOrDefault(PercentileCurves.SAMPLED, List.of());
 
-        assertThat(curve.latencyName()).isEqualTo(PercentileCurves.SAMPLED);
-        assertThat(curve.count()).isEqualTo(2_040);
         assertThat(value(curve, 50)).isEqualTo(1_000);
         assertThat(value(curve, 99)).isEqualTo(3_000);
         assertThat(value(curve, 100)).isEqualTo(3_000);
@@ -71,11 +68,10 @@ class PercentileCurvesTest {
         HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.CLOSED, THOUSAND, THOUSAND);
         HistogramLogFixture.write(folder, 0, "response", RunFolderBuilder.CLOSED, THOUSAND, THOUSAND);
 
-        assertThat(curves()).extracting(ForkCurve::latencyName).startsWith("response", "service", "flight");
+        assertThat(curves().keySet()).startsWith("response", "service", "flight");
         final Run run = RunReader.read(folder);
-        assertThat(PercentileCurves.read(run, run.rows().get(0), "service"::equals)
-                        .curves())
-                .extracting(ForkCurve::latencyName)
+        assertThat(PercentileCurves.read(run.rows().get(0), "service"::equals)
+                        .curves().keySet())
                 .containsExactly("service");
     }
 
@@ -90,16 +86,14 @@ class PercentileCurvesTest {
             Files.write(log, Arrays.copyOf(whole, length));
             final Run run = RunReader.read(folder);
 
-            final RowCurves read = PercentileCurves.read(run, run.rows().get(0), latency -> true);
+            final RowCurves read = PercentileCurves.read(run.rows().get(0), latency -> true);
 
             assertThat(read.problems())
                     .as("cut after %d bytes", length)
                     .singleElement()
                     .asString()
                     .startsWith("histograms/000-service.hlog: ");
-            assertThat(read.curves())
-                    .extracting(curve -> curve.fork().entry().index())
-                    .containsExactly(1);
+            assertThat(read.curves().get("service")).extracting(point -> point.latency().forks().count()).containsOnly(1);
         }
     }
 
@@ -111,7 +105,7 @@ class PercentileCurvesTest {
         Files.writeString(log, Files.readString(log).replaceFirst("HIST.{9}", "HISTxxxx"));
         final Run run = RunReader.read(folder);
 
-        assertThat(PercentileCurves.read(run, run.rows().get(0), latency -> true)
+        assertThat(PercentileCurves.read(run.rows().get(0), latency -> true)
                         .problems())
                 .containsExactly("histograms/000-service.hlog: interval 1 cannot be read");
     }
@@ -122,7 +116,7 @@ class PercentileCurvesTest {
         HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.ONE_WAY, THOUSAND, NEXT_THOUSAND);
         final Run run = RunReader.read(folder);
 
-        assertThat(PercentileCurves.read(run, run.rows().get(0), latency -> true)
+        assertThat(PercentileCurves.read(run.rows().get(0), latency -> true)
                         .problems())
                 .singleElement()
                 .asString()
@@ -138,15 +132,15 @@ class PercentileCurvesTest {
                 .write();
     }
 
-    private List<ForkCurve> curves() {
+    private Map<String, List<CurvePoint>> curves() {
         final Run run = RunReader.read(folder);
-        return PercentileCurves.read(run, run.rows().get(0), latency -> true).curves();
+        return PercentileCurves.read(run.rows().get(0), latency -> true).curves();
     }
 
-    private static double value(final ForkCurve curve, final double percentile) {
-        return curve.points().stream()
+    private static double value(final List<CurvePoint> curve, final double percentile) {
+        return curve.stream()
                 .filter(point -> point.percentile() == percentile)
-                .mapToDouble(CurvePoint::valueNs)
+                .mapToDouble(point -> point.latency().value())
                 .findFirst()
                 .orElseThrow();
     }

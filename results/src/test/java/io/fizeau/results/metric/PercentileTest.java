@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -25,7 +26,7 @@ class PercentileTest {
     void shouldBeCertainWithTenTailSamples() {
         final ForkResult fork = only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 989], [500, 11]]"));
         assertThat(P99.applyAsDouble(fork)).isEqualTo(500);
-        assertThat(P99.isUncertain(fork)).isFalse();
+        assertThat(P99.uncertainty(List.of(fork))).isEqualTo(Uncertainty.NONE);
     }
 
     @Test
@@ -33,22 +34,22 @@ class PercentileTest {
         final ForkResult fork =
                 only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 196], [500, 3], [900, 1]]"));
         assertThat(P99.applyAsDouble(fork)).isEqualTo(500);
-        assertThat(P99.isUncertain(fork)).isTrue();
+        assertThat(P99.uncertainty(List.of(fork))).isEqualTo(Uncertainty.FEW_EPISODES);
     }
 
     @Test
     void shouldEqualMaxBelowOneHundredSamples() {
         final ForkResult fork = only(new RunFolderBuilder(temp).closed(0, "tcp-nio", "32", "[[100, 98], [900, 1]]"));
         assertThat(P99.applyAsDouble(fork)).isEqualTo(900);
-        assertThat(P99.isUncertain(fork)).isTrue();
+        assertThat(P99.uncertainty(List.of(fork))).isEqualTo(Uncertainty.FEW_EPISODES);
     }
 
     @Test
-    void shouldPreferHistogramLogToMax() throws IOException {
+    void shouldReadTheHistogramLog() throws IOException {
         final RunFolderBuilder run = new RunFolderBuilder(temp)
                 .overLink(0, "Any.open", Map.of(), Map.of("response:p50", 100_000.0, "response:max", 200_000.0));
         final Percentile p99 = new Percentile("response", "p99");
-        assertThat(p99.applyAsDouble(only(run))).as("without a log").isEqualTo(200_000);
+        assertThat(p99.applyAsDouble(only(run))).as("without a log").isNaN();
 
         HistogramLogFixture.write(
                 temp,
@@ -59,7 +60,7 @@ class PercentileTest {
 
         final ForkResult fork = only(run);
         assertThat(p99.applyAsDouble(fork)).isCloseTo(198_000, within(200.0));
-        assertThat(p99.isUncertain(fork)).isTrue();
+        assertThat(p99.uncertainty(List.of(fork))).isEqualTo(Uncertainty.FEW_EPISODES);
     }
 
     @Test
@@ -83,7 +84,7 @@ class PercentileTest {
     void shouldBeNaNWithoutSamples() {
         final ForkResult fork = only(new RunFolderBuilder(temp).oneWay(0, "tcp-nio", "batched", 1e6));
         assertThat(P99.applyAsDouble(fork)).isNaN();
-        assertThat(P99.isUncertain(fork)).isFalse();
+        assertThat(P99.uncertainty(List.of(fork))).isEqualTo(Uncertainty.NONE);
     }
 
     private static ForkResult only(final RunFolderBuilder builder) {

@@ -74,9 +74,7 @@ class OneValueTest {
         Row row = member.row();
         MetricValue table = evaluation.value(member, Metrics.P50);
         List<ChartPoint> medians = new CurveCharts()
-                        .points(
-                                evaluation.run(),
-                                row,
+                        .points(row,
                                 OpenLoopMetrics.isOpenLoop(row) ? "response" : "service",
                                 CurveCharts.hostFactor(evaluation, member),
                                 true)

@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.metric.Uncertainty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -38,13 +39,13 @@ class RunReportTest {
                 .closed(1, "tcp-nio", "32", "[[9000, 120], [90000000, 30]]")
                 .write());
 
-        final List<ChartPoint> marks = new CurveCharts().points(run, run.rows().get(0), "service", 1, true);
+        final List<ChartPoint> marks = new CurveCharts().points(run.rows().get(0), "service", 1, true);
 
         assertThat(marks)
                 .filteredOn(mark -> mark.kind() == PointKind.VALID)
                 .last()
-                .returns(90.0, ChartPoint::x)
-                .returns("15 beyond", ChartPoint::note);
+                .returns(99.95, ChartPoint::x)
+                .returns("10 beyond", ChartPoint::note);
 
         assertThat(marks).extracting(ChartPoint::min).isSorted();
         assertThat(marks).extracting(ChartPoint::max).isSorted().endsWith(9e7);
@@ -52,12 +53,12 @@ class RunReportTest {
 
     @Test
     void shouldMarkAnUncertainPercentileInsteadOfOmittingIt() {
-        final Summary uncertain = new Summary(1, 5, 5, 5, 1, true);
+        final Summary forks = Summary.of(5);
 
-        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, false, false), true, ""))
+        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, false, false), true, ""))
                 .returns(5.0, ChartPoint::y)
                 .returns(PointKind.UNCERTAIN, ChartPoint::kind);
-        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, uncertain, true, false), true, "")
+        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, true, false), true, "")
                         .kind())
                 .isEqualTo(PointKind.VALID);
     }
@@ -111,9 +112,9 @@ class RunReportTest {
             assertThat(mark.get(1).doubleValue())
                     .isLessThanOrEqualTo(mark.get(3).doubleValue());
         }
-        // 20,000 messages per fork: only two are beyond p99.99, the next percentile of the tables.
-        assertThat(last.get(0).doubleValue()).isEqualTo(99.9);
-        assertThat(last.get(5).asText()).isEqualTo("20 beyond");
+        // Fewer than ten messages of all forks are beyond the next percentile.
+        assertThat(last.get(0).doubleValue()).isEqualTo(99.99);
+        assertThat(last.get(5).asText()).isEqualTo("12 beyond");
     }
 
     @Test

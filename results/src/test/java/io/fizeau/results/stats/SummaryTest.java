@@ -15,15 +15,6 @@ class SummaryTest {
         assertThat(Summary.of(4, 1, 2, 10).median()).isEqualTo(3);
     }
 
-    @Test
-    void shouldReportWhetherMedianIsUncertain() {
-        final double[] values = {9, 1, 2};
-        assertThat(Summary.of(values, new boolean[] {true, false, false})).isEqualTo(new Summary(3, 2, 1, 9, 1, false));
-        assertThat(Summary.of(values, new boolean[] {false, false, true})).isEqualTo(new Summary(3, 2, 1, 9, 1, true));
-        assertThat(Summary.of(new double[] {9, 1}, new boolean[] {true, false}).isMedianUncertain())
-                .as("the mean of a certain and an uncertain value")
-                .isTrue();
-    }
 
     @Test
     void shouldBeAbsentWithoutValues() {

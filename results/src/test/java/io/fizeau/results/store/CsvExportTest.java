@@ -60,7 +60,7 @@ class CsvExportTest {
                                 + "uncertain");
         assertThat(header(out, "percentiles"))
                 .isEqualTo(
-                        "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,latency,percentile,value_ns,beyond,valid,"
+                        "run,row,benchmark,variant,transport,message_bytes,rate,impair,latency,percentile,value_ns,min_ns,max_ns,beyond,valid,"
                                 + "uncertain");
         assertThat(header(out, "brackets"))
                 .isEqualTo("run,variant,transport,message_bytes,impair,part,sustained_per_s,failed_per_s,state,reason");
@@ -98,7 +98,7 @@ class CsvExportTest {
         assertThat(out.resolve("percentiles.csv"))
                 .content()
                 .contains(
-                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,0,sample,50,8000,1020,true,false\r\n");
+                        "20260103T101112Z-csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,sample,90,8002,8000,8002,612,true,false\r\n");
     }
 
     @Test

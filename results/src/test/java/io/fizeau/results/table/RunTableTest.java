@@ -146,20 +146,20 @@ class RunTableTest {
                         .openLoop(0, "tcp-nio", "10k", 1_000, 1_000, 0, 9_000, 30_000)
                         .openLoop(0, "udp", "10k", 1_000, 980, 20, 8_000, 1e9),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("tcp-nio +1000/s +9.00 us +30.0 us +~60.0 us +60.0 us +1.00 us +0 .*yes");
+        assertThat(text).containsPattern("tcp-nio +1000/s +9.00 us +30.0 us +60.0 us +1.00 us +0 .*yes");
         assertThat(text)
-                .containsPattern("udp +1000/s +8.00 us +>=1.00 s +>=2.00 s +>=2.00 s +1.00 us +20 .*yes \\[1\\]");
+                .containsPattern("udp +1000/s +8.00 us +>=1.00 s +>=2.00 s +1.00 us +20 .*yes \\[1\\]");
     }
 
     @Test
-    void shouldMarkValueAsUncertainIfForkHasFewSamples() {
+    void shouldMarkValueAsUncertainIfTheForksHaveFewSamples() {
         final String text = render(
                 new RunFolderBuilder(temp)
                         .transport("tcp-nio", "spinning")
-                        .closed(0, "tcp-nio", "32", "[[10000, 1950], [72000, 50]]")
+                        .closed(0, "tcp-nio", "32", "[[10000, 750], [72000, 50]]")
                         .closed(1, "tcp-nio", "32", "[[10000, 120], [90800000, 3]]"),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("tcp-nio +10.0 us .* ~2.56 ms ").containsIgnoringWhitespaces("~: uncertain");
+        assertThat(text).containsPattern("tcp-nio +10.0 us .* ~72.0 us ").containsIgnoringWhitespaces("~: uncertain");
     }
 
     @Test
@@ -171,13 +171,13 @@ class RunTableTest {
                         .openLoop(0, "udp", "20k", 10_000, 9_900, 100, 8_000, 30_000)
                         .openLoop(0, "udp", "30k", 10_000, 9_899, 101, 8_000, 1e9),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("10.0k msg/s\\nudp +1000/s +8.00 us +30.0 us +~60.0 us +>=60.0 us");
-        assertThat(text).containsPattern("20.0k msg/s\\nudp +1000/s +8.00 us +30.0 us +>=60.0 us +>=60.0 us");
-        assertThat(text).containsPattern("30.0k msg/s\\nudp +1000/s +8.00 us +>=1.00 s +>=2.00 s +>=2.00 s");
+        assertThat(text).containsPattern("10.0k msg/s\\nudp +1000/s +8.00 us +30.0 us +>=60.0 us");
+        assertThat(text).containsPattern("20.0k msg/s\\nudp +1000/s +8.00 us +30.0 us +>=60.0 us");
+        assertThat(text).containsPattern("30.0k msg/s\\nudp +1000/s +8.00 us +>=1.00 s +>=2.00 s");
     }
 
     @Test
-    void shouldCallTheMeanOverForksALowerBoundIfOneForkIsCensored() {
+    void shouldCallTheTailALowerBoundIfOneForkIsCensored() {
         final String text = render(
                 new RunFolderBuilder(temp)
                         .transport("udp", "spinning")
@@ -185,7 +185,7 @@ class RunTableTest {
                         .openLoop(1, "udp", "10k", 1_000, 1_000, 0, 8_000, 40_000)
                         .openLoop(2, "udp", "10k", 1_000, 980, 20, 8_000, 1e9),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("udp +1000/s +8.00 us +>=1.06 ms 0.0300-1000 ");
+        assertThat(text).containsPattern("udp +1000/s +8.00 us +>=1.00 s ");
     }
 
     @Test

@@ -1,8 +1,12 @@
 package io.fizeau.bench.common.latency;
 
+import io.fizeau.results.run.Episodes;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.io.Serializable;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -32,7 +36,7 @@ public final class LatencyDistribution implements Serializable {
     public static final int SIGNIFICANT_DIGITS = 3;
 
     /** The minimum number of samples, and of episodes, above a supported percentile. */
-    public static final int MIN_TAIL_COUNT = 10;
+    public static final int MIN_TAIL_COUNT = Episodes.ENOUGH;
 
     private static final double HUNDRED = 100.0;
     /** Absorbs floating-point error in 1 - 0.999, so that 10 of 10,000 samples support p99.9. */
@@ -193,7 +197,7 @@ public final class LatencyDistribution implements Serializable {
     }
 
     /**
-     * Returns whether there is enough data to report a percentile. This requires at least {@value #MIN_TAIL_COUNT}
+     * Returns whether there is enough data to trust a percentile. This requires at least {@value #MIN_TAIL_COUNT}
      * samples above the percentile. From p90 upwards, where one event can dominate the tail, it also requires
      * {@value #MIN_TAIL_COUNT} episodes above the percentile, if episodes were recorded.
      *
@@ -206,6 +210,23 @@ public final class LatencyDistribution implements Serializable {
         }
         final long episodes = episodesAbove(percentileNs(percentile));
         return percentile < 90 || episodes < 0 || episodes >= MIN_TAIL_COUNT;
+    }
+
+    /** Returns the number of episodes above every threshold; empty if episodes were not recorded. */
+    public Optional<Episodes> episodes() {
+        if (riseStarts == null || riseEnds == null) {
+            return Optional.empty();
+        }
+        final NavigableMap<Long, Long> steps = new TreeMap<>();
+        long count = 0;
+        for (final long thresholdNs : thresholds(riseStarts, riseEnds)) {
+            final long previous = Math.min(count, MIN_TAIL_COUNT);
+            count += episodeDeltaAt(thresholdNs);
+            if (Math.min(count, MIN_TAIL_COUNT) != previous) {
+                steps.put(thresholdNs, Math.min(count, MIN_TAIL_COUNT));
+            }
+        }
+        return Optional.of(new Episodes(steps));
     }
 
     /** Returns the underlying histogram, for export in HdrHistogram's formats. The caller must not modify it. */

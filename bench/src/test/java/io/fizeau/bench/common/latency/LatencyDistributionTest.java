@@ -1,5 +1,7 @@
 package io.fizeau.bench.common.latency;
 
+import java.util.Arrays;
+import io.fizeau.results.run.Episodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -212,5 +214,21 @@ class LatencyDistributionTest {
                             bin.startNs(), bin.widthNs(), expected.getCount(), expected.getSum(), expected.getMax()));
         }
         assertThat(recorder.drain().timeline()).isEmpty();
+    }
+
+    @Test
+    void shouldExportTheEpisodesAboveEveryThreshold() {
+        final long[] valuesNs = new SplittableRandom(1).longs(60, 1, 2_000).toArray();
+        final LatencyRecorder recorder = LatencyRecorder.withEpisodes();
+        Arrays.stream(valuesNs).forEach(recorder::record);
+
+        final Episodes episodes = recorder.drain().episodes().orElseThrow();
+
+        for (final long thresholdNs : valuesNs) {
+            final long upcrossings = IntStream.range(0, valuesNs.length)
+                    .filter(i -> valuesNs[i] > thresholdNs && (i == 0 || valuesNs[i - 1] <= thresholdNs))
+                    .count();
+            assertThat(episodes.above((double) thresholdNs)).isEqualTo(Math.min(10, upcrossings));
+        }
     }
 }

@@ -58,7 +58,7 @@ class TimeSlicesIT {
         assertThat(forks().filter(fork -> fork.secondary("service:max").isPresent()))
                 .hasSize(2)
                 .allSatisfy(
-                        fork -> assertThat(fork.latencies().histogram("service").getTotalCount())
+                        fork -> assertThat(fork.latencies().samples("service").count())
                                 .isPositive());
     }
 

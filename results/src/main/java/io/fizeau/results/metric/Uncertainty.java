@@ -1,0 +1,31 @@
+package io.fizeau.results.metric;
+
+/** Why the data does not support a percentile. Tables mark all but {@link #NONE} with {@code ~}. */
+public enum Uncertainty {
+    /** The data supports the value. */
+    NONE(""),
+    /** The value is noisy, but its confidence interval includes that noise. */
+    FEW_EPISODES("fewer than ten messages or episodes lie beyond it"),
+    /** See {@link StallRule}. */
+    HOST_STALLS("host stalls can determine it"),
+    /** The load generator's own delay is a significant part of the value. */
+    SCHEDULE_LAG("the schedule lag is high"),
+    /** The percentile is beyond {@link Percentile#MAX_SLICED_PERCENT}. */
+    TIME_SLICES("time slices can raise it");
+
+    private final String explanation;
+
+    Uncertainty(final String explanation) {
+        this.explanation = explanation;
+    }
+
+    /** Returns a clause for a sentence. */
+    public String explanation() {
+        return explanation;
+    }
+
+    /** Returns whether the value may be too high, however many rounds run. */
+    public boolean isBias() {
+        return this != NONE && this != FEW_EPISODES;
+    }
+}
