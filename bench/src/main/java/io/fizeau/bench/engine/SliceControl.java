@@ -36,9 +36,6 @@ final class SliceControl {
     /** Stands for the factor of a counter that counts nothing by one of the methods. */
     private static final double ZERO_FACTOR = 1e9;
 
-    /** The score of an open loop is its offered rate, so its latency is controlled too. */
-    private static final String OPEN_LOOP_LATENCY = "response:p50";
-
     private static final String CLOSED_LOOP_LATENCY = "service:p50";
 
     /** For each quantity that is still suspect, its value in slices divided by that in lone forks, by attempt. */
@@ -153,7 +150,7 @@ final class SliceControl {
         final Map<String, Double> scores = new LinkedHashMap<>();
         final RunResult result = outcome.result();
         if (result != null) {
-            final List<String> labels = new ArrayList<>(List.of(OPEN_LOOP_LATENCY));
+            final List<String> labels = new ArrayList<>();
             for (final String note : List.of(JarRows.METHODS_NOTE, JarRows.COUNTERS_NOTE)) {
                 labels.addAll(List.of(outcome.notes().getOrDefault(note, "").split(" ", -1)));
             }

@@ -198,10 +198,16 @@ public final class TransportSuites implements SuiteProvider {
         }
     }
 
-    private static final class EchoSuite extends SlicedSuite {
+    private static final class EchoSuite extends Suite {
 
         EchoSuite(final SuiteDescriptor descriptor) {
             super(descriptor);
+        }
+
+        /** Slices would distort the timers and queues that make the tail of an open loop. */
+        @Override
+        public boolean isSliceable() {
+            return descriptor().loop() == LoadModel.CLOSED;
         }
 
         @Override

@@ -37,14 +37,6 @@ class SliceDistortionIT {
                 .isGreaterThanOrEqualTo(40e6);
     }
 
-    @Test
-    void shouldNotHideOverload() throws Exception {
-        Row row = runFaulty("action=sleep&us=700", "--suites=openloop", "--rates=2k");
-
-        assertThat(unslicedReason(row)).startsWith("utilization is too high");
-        assertThat(Validity.of(run(), row).has(FindingKind.SATURATED)).isTrue();
-    }
-
     private String unslicedReason(Row row) throws IOException {
         assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
         return row.successfulForks().get(0).entry().notes().get(Slices.UNSLICED_NOTE);

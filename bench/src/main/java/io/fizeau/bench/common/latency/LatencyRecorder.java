@@ -122,16 +122,6 @@ public final class LatencyRecorder {
     }
 
     /**
-     * Returns the median of the values recorded since the previous call or reset, and keeps them. Only the first call
-     * allocates.
-     *
-     * @return nanoseconds, to one part in a thousand; NaN if there are no such values.
-     */
-    public double recentMedianNs() {
-        return values.recentMedian();
-    }
-
-    /**
      * Returns the number of episodes above a percentile of the values so far; 0 if episodes are not counted. Takes tens of
      * microseconds and does not allocate. While another thread records, the result is approximate.
      */
@@ -174,7 +164,6 @@ public final class LatencyRecorder {
 
         private final int[] counts;
         private final Histogram overflowHistogram;
-        private int[] snapshotCounts = {}; // the counts at the last call of recentMedian
 
         /** Creates counts for values from 0 to the given maximum. */
         LatencyCounts(final long maxValue) {
@@ -204,7 +193,6 @@ public final class LatencyRecorder {
             }
             target.add(overflowHistogram);
             overflowHistogram.reset();
-            Arrays.fill(snapshotCounts, 0);
         }
 
         long countUpTo(final int maxIndex) {
@@ -224,28 +212,9 @@ public final class LatencyRecorder {
             return index;
         }
 
-        double recentMedian() {
-            if (snapshotCounts.length == 0) {
-                snapshotCounts = new int[counts.length];
-            }
-            long total = 0;
-            for (int index = 0; index < counts.length; index++) {
-                total += counts[index] - snapshotCounts[index];
-            }
-            int index = -1;
-            for (long cumulativeCount = 0;
-                    2 * cumulativeCount < total;
-                    cumulativeCount += counts[index] - snapshotCounts[index]) {
-                index++;
-            }
-            System.arraycopy(counts, 0, snapshotCounts, 0, counts.length);
-            return total > 0 ? value(index) : Double.NaN;
-        }
-
         /** Discards the counts without allocating. */
         void reset() {
             Arrays.fill(counts, 0);
-            Arrays.fill(snapshotCounts, 0);
             overflowHistogram.reset();
         }
 

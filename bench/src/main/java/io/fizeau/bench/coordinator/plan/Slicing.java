@@ -4,9 +4,6 @@ import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.SliceTime;
-import io.fizeau.bench.fork.fixture.TrialSettings;
-import io.fizeau.bench.fork.load.Arrivals;
-import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import java.time.Duration;
@@ -25,18 +22,6 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     /** With 20 ms slices on two CPUs, the messages delayed by slice boundaries raised the p99 round-trip time by 30 to 50%. */
     private static final Duration MIN_SLICE = Duration.ofMillis(50);
 
-    /**
-     * On two CPUs, JMH's main thread and the JVM's timers preempt the measuring threads for about 0.5 ms in each slice. That time
-     * must stay well below 1% of the slice, or it affects p99.
-     */
-    private static final Duration MIN_OPEN_LOOP_SLICE = Duration.ofMillis(200);
-
-    /** Below this rate, the cold first message of each slice would affect p99. */
-    private static final int MIN_RATE_PER_SECOND = 2_000;
-
-    /** Each slice starts with an empty queue, which is harmless only if the server is often idle. */
-    private static final double MAX_UTILIZATION = 0.8;
-
     /** Enough for C2 to compile JMH's measurement loop. */
     private static final int WARM_UP_SLICES = 8;
 
@@ -47,8 +32,7 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     public static Slicing of(final PlannedRow row, final JmhArguments jmh) {
         final Suite suite = Suites.forPlanning(row.benchmark());
         final long iterationNs = jmh.measurementTime().convertTo(TimeUnit.NANOSECONDS);
-        final int slicesPerIteration = SliceTime.count(
-                Duration.ofNanos(iterationNs), row.params().containsKey(Params.RATE) ? MIN_OPEN_LOOP_SLICE : MIN_SLICE);
+        final int slicesPerIteration = SliceTime.count(Duration.ofNanos(iterationNs), MIN_SLICE);
         final int slices = slicesPerIteration * jmh.measurementIterations();
         final Duration warmUp = Duration.ofNanos(jmh.warmupTime(suite).convertTo(TimeUnit.NANOSECONDS));
         final boolean isAdaptive = !jmh.warmUpLimit().isZero();
@@ -77,30 +61,10 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
         } else if (!jmh.options().getProfilers().isEmpty()
                 || jmh.options().shouldDoGC().orElse(false)) {
             reason = "-prof and -gc act on every iteration";
-        } else if (request.workload().hasTrace()) {
-            reason = "slices would cut the bursts of the trace";
-        } else if (TransportRows.connections(row) > 1) {
-            reason = "several connections";
-        } else if (rate(row) < MIN_RATE_PER_SECOND) {
-            reason = "the rate is below " + MIN_RATE_PER_SECOND + " msg/s";
-        } else if (rate(row) * serviceSeconds(row) > MAX_UTILIZATION
-                && row.params().containsKey(Params.RATE)) {
-            reason = "the service time builds a queue";
         } else {
             return Optional.empty();
         }
         return Optional.of(reason);
-    }
-
-    private static double serviceSeconds(final PlannedRow row) {
-        return ServiceTime.parse(row.params().getOrDefault("service", TrialSettings.NO_SERVICE_TIME))
-                        .meanNs()
-                / TimeUnit.SECONDS.toNanos(1);
-    }
-
-    private static double rate(final PlannedRow row) {
-        final String rate = row.params().get(Params.RATE);
-        return rate == null ? Double.POSITIVE_INFINITY : Arrivals.parseRate(rate);
     }
 
     /** Returns the warm-up and the measurement as text. */

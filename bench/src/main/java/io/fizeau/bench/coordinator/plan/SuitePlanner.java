@@ -362,7 +362,7 @@ public final class SuitePlanner implements RowCatalog {
             final Slicing slicing = slices.slicedRows().get(row);
             final Duration forkTime = slicing == null
                     ? iterationTime(row, jmh.apply(row)).plus(unslicedOverhead(row, jmh.apply(row)))
-                    : slicedTime(row, jmh.apply(row), slicing);
+                    : slicedTime(slicing);
             final boolean warmsUpHttpClient = !jmh.apply(row).warmUpLimit().isZero()
                     && SlicePlan.transport(row, registry)
                             .filter(ConfiguredTransport::hasFixedRequest)
@@ -391,15 +391,11 @@ public final class SuitePlanner implements RowCatalog {
                 .plus(UNSLICED_OVERHEAD);
     }
 
-    private static Duration slicedTime(final PlannedRow row, final JmhArguments jmh, final Slicing slicing) {
-        final Duration adaptiveWarmUpTime =
-                row.params().containsKey(Params.RATE) && !jmh.warmUpLimit().isZero()
-                        ? JmhArguments.JIT_WARM_UP_ESTIMATE
-                        : SLICED_WARM_UP_ESTIMATE;
+    private static Duration slicedTime(final Slicing slicing) {
         return slicing.sliceTime()
                 .multipliedBy(slicing.slices())
                 .plus(slicing.warmUpTime().multipliedBy(slicing.warmUpSlices()))
-                .plus(adaptiveWarmUpTime);
+                .plus(SLICED_WARM_UP_ESTIMATE);
     }
 
     private static Duration iterationTime(final PlannedRow row, final JmhArguments jmh) {

@@ -41,13 +41,9 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
      */
     private static final int MAX_MISSED_RESPONSES = 10;
 
-    /** How long a slice waits for responses that a control response may have overtaken. */
-    private static final long REORDERING_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(1);
-
     private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
-    private static final List<Guarantee> ECHOES_IN_ORDER =
-            List.of(Guarantee.CLIENT_ONLY, Guarantee.RELIABLE, Guarantee.ORDERED);
+    private static final List<Guarantee> ECHOES_IN_ORDER = List.of(Guarantee.RELIABLE, Guarantee.ORDERED);
 
     private final ClientContext context;
     private final LoadSettings settings;
@@ -155,7 +151,6 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     @Override
     public void begin(final MessageCheck check) {
         phase++;
-        unsentCount = 0;
         staleCountAtBegin = staleCount();
         requests.begin(phase, check);
         if (sizeClasses != null) {
@@ -218,32 +213,6 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         return sender.sendNow();
     }
 
-    /**
-     * Ends a slice: sends the overdue messages, pauses the schedule, blocks until no message is in flight, and pauses the
-     * server's cost counters. The phase
-     * continues with the next {@link #sendNext()}.
-     *
-     * @throws TransportException if the server does not respond in time.
-     */
-    public void pause() {
-        final long endNs = System.nanoTime();
-        unsentCount += sender.finish(endNs, endNs + loopSettings.deadlineNs());
-        // The control response arrives after all earlier responses, so a lost message does not make the slice wait for
-        // the whole deadline.
-        ping(true);
-        final long waitDeadlineNs = settings.guarantees().has(Guarantee.RELIABLE)
-                ? endNs + loopSettings.deadlineNs()
-                : System.nanoTime() + REORDERING_TIMEOUT_NS;
-        while (responseCount() < sender.accepted() && System.nanoTime() - waitDeadlineNs < 0) {
-            sink.idle(waitDeadlineNs);
-        }
-        if (responseCount() < sender.accepted() && settings.guarantees().has(Guarantee.FIXED_REQUEST)) {
-            awaitBacklog();
-        } else if (responseCount() < sender.accepted() && settings.guarantees().has(Guarantee.RELIABLE)) {
-            context.peerMonitor().onDeliveryFault("the transport guarantees delivery, but lost a message");
-        }
-    }
-
     /** Returns the intended send time of the next {@link #sendNext()}. Starts or resumes the schedule. */
     @Override
     public long nextIntendedNs() {
@@ -277,17 +246,10 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         return episodes;
     }
 
-    /**
-     * Returns the median response time since the previous call, in nanoseconds, for a loop with one connection. No message may be in flight.
-     */
-    public double recentMedianNs() {
-        return trackers.get(0).responseTimes.recentMedianNs();
-    }
-
-    /** Makes one unrecorded round trip on each connection, which pauses or resumes the server's cost counters. */
-    public void ping(final boolean pauseServerCounters) {
+    /** Makes one unrecorded round trip on each connection. */
+    public void ping() {
         for (int i = 0; i < connections.size(); i++) {
-            connections.get(i).controlChannel().ping(pauseServerCounters);
+            connections.get(i).controlChannel().ping(false);
         }
     }
 
@@ -311,7 +273,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     public void finish() {
         final long endNs = System.nanoTime();
         elapsedNs = Math.max(1, endNs - startNs);
-        unsentCount += sender.finish(endNs, endNs + loopSettings.deadlineNs());
+        unsentCount = sender.finish(endNs, endNs + loopSettings.deadlineNs());
         if (!awaitResponses(endNs + loopSettings.deadlineNs())) {
             awaitBacklog();
         }
@@ -347,11 +309,14 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
 
     /** Reports faults at once, because the counters of a warm-up phase or of a repeated fork are discarded. */
     private void reportDeliveryFaults() {
-        // The echo of the control frame follows all responses.
+        // The control response follows all other responses.
         if (settings.guarantees().all().containsAll(ECHOES_IN_ORDER)
-                && corruptCount() == 0
+                && corruptCount() + serverCorruptCount == 0
                 && responseCount() + staleCount() - staleCountAtBegin < sender.accepted()) {
-            context.peerMonitor().onDeliveryFault("the server did not respond to a request");
+            final String fault = settings.guarantees().has(Guarantee.CLIENT_ONLY)
+                    ? "the server did not respond to a request"
+                    : "the transport guarantees delivery, but lost a message";
+            context.peerMonitor().onDeliveryFault(fault);
         }
         for (final ResponseTracker tracker : trackers) {
             if (tracker.corruptCount + serverCorruptCount > 0) {

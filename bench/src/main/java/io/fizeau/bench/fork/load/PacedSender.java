@@ -46,7 +46,7 @@ public final class PacedSender {
     private long lastOffsetNs; // The offset of the last message taken from the schedule.
     private long backPressureCount;
     private long backlog;
-    private long endOffsetNs; // the time of the last finish on the schedule
+    private long endOffsetNs; // the time of finish on the schedule
     private long maxOverdueOffsetNs = Long.MAX_VALUE;
 
     // The last message's send start and end, and the attribution of its lag.
@@ -139,7 +139,7 @@ public final class PacedSender {
     }
 
     /**
-     * Sends the overdue messages, and pauses the schedule. The next {@link #sendNext()} resumes it.
+     * Ends the phase by sending the overdue messages.
      *
      * @param nowNs the time up to which scheduled messages count as overdue.
      * @param sendDeadlineNs the deadline for sending them.
@@ -157,7 +157,7 @@ public final class PacedSender {
             lastOffsetNs = nextOffsetNs;
             nextOffsetNs = schedule.nextOffsetNs();
         }
-        backlog += nextSequence - initialSequence + unsentCount;
+        backlog = nextSequence - initialSequence + unsentCount;
         hasStarted = false;
         return unsentCount;
     }
@@ -198,7 +198,7 @@ public final class PacedSender {
         return backPressureCount;
     }
 
-    /** Returns the number of overdue messages at each {@link #finish}, summed over this phase. */
+    /** Returns the number of overdue messages at {@link #finish}. */
     long backlog() {
         return backlog;
     }

@@ -18,7 +18,7 @@ class SlicePlanIT {
                 "--against self --suites roundtrip,throughput | Then: more rounds until a verdict",
                 "--against self --suites roundtrip --precision 1% --time-limit 3m | until a precision of 1%, for at most 3 min",
                 "--against self --no-slices                   | not time-sliced (--no-slices)",
-                "--against self --suites openloop --rates 100 | not sliced (the rate is below",
+                "--against self --suites openloop             | not sliced (the suite needs continuous operation)",
                 "--against self --suites balancing            | not sliced (the suite needs continuous operation)",
                 "--against self --suites roundtrip --metric p99.9 | not time-sliced (for the tail percentile of --metric)",
                 "--against self -- -prof gc                   | not sliced (-prof",

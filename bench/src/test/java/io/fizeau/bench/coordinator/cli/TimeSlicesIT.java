@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs time-sliced forks through the command line, and disturbs them from outside. */
@@ -93,17 +94,17 @@ class TimeSlicesIT {
         assertThat(run().manifest().forks()).extracting(ForkEntry::ok).containsExactlyInAnyOrder(true, false);
     }
 
-    /** In an open loop, a loss also looks like a distortion by slices. */
+    /** A loss would stall a closed loop until its timeout. */
     @ParameterizedTest
-    @ValueSource(strings = {"corrupt", "lose"})
-    void shouldNeverRepeatCorruptionOrLoss(String fault) throws Exception {
+    @CsvSource({"corrupt, roundtrip", "corrupt, openloop", "lose, openloop"})
+    void shouldNeverRepeatCorruptionOrLoss(String fault, String suite) throws Exception {
         String faulty = "tcp-nio+rare?fault=" + fault;
         try (FizeauProcess fizeau = start(
                 "400ms",
                 "--plugin=" + PluginJar.ofLayer(home, RareFaultLayer.class),
                 "--transports=tcp-nio," + faulty,
                 "--jvm-args=-Drare.marker=" + home.resolve("marker"),
-                "--suites=openloop",
+                "--suites=" + suite,
                 "--rounds=1",
                 "--strict")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isIn(ExitStatus.FAILED, ExitStatus.INVALID);

@@ -10,11 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that time slicing does not hide overload. A black-box plug-in needs 600 us for each send, and is offered a
- * message every 500 us. Without slicing, its queue grows during the whole measurement. With slicing, every slice would
- * start with an empty queue.
+ * Checks the latency under overload. A black-box plug-in needs 600 us for each send, and is offered a message every
+ * 500 us, so its queue grows during the whole measurement.
  */
-class SlicedOverloadIT extends KnownAnswers {
+class OverloadIT extends KnownAnswers {
     private static final String TRANSPORT = "tcp-nio+fault?action=spin&us=600";
 
     private static final double MEDIAN_MESSAGE = 1_000;
@@ -32,7 +31,7 @@ class SlicedOverloadIT extends KnownAnswers {
     private List<KnownAnswerOutcome> measure() throws Exception {
         try (FaultPlugin plugin = new FaultPlugin()) {
             final KnownAnswerRun run = run(
-                    openLoop(TRANSPORT + ',' + TCP, 2_000) + " --rounds 1 --skip-tck -- -wi 2 -w 500ms -r 1s",
+                    openLoop(TRANSPORT, 2_000) + " --rounds 1 --skip-tck -- -wi 2 -w 500ms -r 1s",
                     "--plugin=" + plugin.directory());
             final ForkResult fork = onlyFork(run.row("transport", TRANSPORT));
             final double medianMs = percentileNs(fork, "response", 50) / 1e6;
@@ -44,7 +43,7 @@ class SlicedOverloadIT extends KnownAnswers {
                             TOLERANCE_PERCENT,
                             "ms")
                     .withSensitivity(StallSensitivity.LONG_LATENCY)
-                    .evaluate("median response time", medianMs, "a slice alone would show 20 ms"));
+                    .evaluate("median response time", medianMs, ""));
         }
     }
 }
