@@ -2,7 +2,6 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metrics;
 import java.util.Optional;
@@ -20,17 +19,6 @@ public final class OpenLoopMetrics {
 
     /** Schedule lag below this value is about the cost of one poll and is ignored. */
     public static final double NEGLIGIBLE_SCHEDULE_LAG_NS = 10_000;
-
-    /**
-     * The number of stalls that may contribute to the backlog at the end of an iteration. A second stall may begin
-     * while the backlog of the first is draining.
-     */
-    private static final int MAX_TRAILING_STALLS = 2;
-
-    /** The largest fraction of the messages that an unrecorded stall is taken to explain. */
-    private static final double MAX_TRAILING_BACKLOG = 0.05;
-
-    private static final double NS_PER_SECOND = 1e9;
 
     /** Absorbs the rounding error when computing a rank. */
     private static final double EPSILON = 1e-6;
@@ -80,35 +68,13 @@ public final class OpenLoopMetrics {
 
     /**
      * Returns whether the transport sustained the offered rate. A backlog that drains only after the load has stopped
-     * does not count as sustained.
+     * does not count as sustained, unless it is transient.
      */
     static boolean isRateSustained(final ForkResult fork) {
-        final double minAcceptedFraction = Math.min(acceptedFraction(fork), acceptedInTimeFraction(fork));
-        // Without a stall log, the queue decides: a rate that falls this short leaves one, and a stall at the end does
-        // not.
-        final boolean endsInStall = Double.isNaN(StallMetrics.maxStallNs(fork))
-                && acceptedFraction(fork) == 1
-                && ForkMetrics.secondary(fork, Metrics.STANDING_QUEUE.id()) < (1 - MIN_ACCEPTED_FRACTION) / 2
-                && minAcceptedFraction >= 1 - MAX_TRAILING_BACKLOG;
-        return !(minAcceptedFraction < MIN_ACCEPTED_FRACTION)
-                || endsInStall
-                || isBacklogCausedByStalls(fork, (1 - minAcceptedFraction) * count(fork, "scheduled"));
-    }
-
-    /**
-     * Returns whether stalls just before the ends of the iterations explain a backlog. With many short iterations, a
-     * limit based only on the longest stall would accept any backlog, so time-sliced forks are also limited by the
-     * total stall time.
-     */
-    private static boolean isBacklogCausedByStalls(final ForkResult fork, final double backlog) {
-        final double backlogPerStall =
-                ForkMetrics.throughputPerSecond(fork) * StallMetrics.maxStallNs(fork) / NS_PER_SECOND;
-        final double scheduledDuringStalls = StallMetrics.fraction(fork) * count(fork, "scheduled");
-        return backlog
-                <= MAX_TRAILING_STALLS
-                        * (Slices.isSliced(fork)
-                                ? Math.min(fork.iterationCount() * backlogPerStall, scheduledDuringStalls)
-                                : fork.iterationCount() * backlogPerStall);
+        final double fraction = Saturation.isBacklogTransient(ForkMetrics.secondary(fork, Metrics.STANDING_QUEUE.id()))
+                ? acceptedFraction(fork)
+                : Math.min(acceptedFraction(fork), acceptedInTimeFraction(fork));
+        return !(fraction < MIN_ACCEPTED_FRACTION);
     }
 
     /** Returns the number of lost and unsent messages. Percentiles count them as censored at the deadline. */

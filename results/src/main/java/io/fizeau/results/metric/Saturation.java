@@ -27,6 +27,14 @@ public final class Saturation {
                 || !OpenLoopMetrics.isRateSustained(fork);
     }
 
+    /**
+     * Returns whether messages that were overdue at the end of an iteration only show that it ended in a pause or a stall.
+     * A send rate that falls short also leaves a {@link Metrics#STANDING_QUEUE}.
+     */
+    public static boolean isBacklogTransient(final double standingQueueFraction) {
+        return standingQueueFraction < (1 - OpenLoopMetrics.MIN_ACCEPTED_FRACTION) / 2;
+    }
+
     /** Returns whether the findings of a failed fork say that it gave up waiting for its backlog. */
     public static boolean isAbandoned(final List<ForkFinding> findings) {
         return findings.stream().anyMatch(finding -> finding.kind().equals(ForkFinding.SATURATED));

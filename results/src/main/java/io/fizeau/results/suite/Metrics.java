@@ -107,7 +107,7 @@ public final class Metrics {
 
     /**
      * The queueing delay that every message in the last quarter of an iteration had, as a fraction of the iteration
-     * time. It shows an overload that buffers hide from the send rate.
+     * time, unless it is constant or due to one pause. It shows an overload that buffers hide from the send rate.
      */
     public static final Metric STANDING_QUEUE = fraction("queue:standing");
 

@@ -211,6 +211,18 @@ class OpenLoopResultsTest {
                 .isEqualTo(isSaturated);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 1000, false", "0.005, 1000, true", "0, 900, true"})
+    void shouldExcuseOverdueMessagesOnlyIfTheyWereSentAndNoQueueGrew(
+            final double queue, final double accepted, final boolean isSaturated) {
+        final Map<String, Double> metrics = p99(400);
+        metrics.putAll(Map.of("messages:scheduled", 1e3, "messages:accepted", accepted, "messages:backlog", 100.0));
+        metrics.put("queue:standing", queue);
+        row("udp", round -> metrics);
+        assertThat(execute("show", builder.write()).contains("invalid: saturated"))
+                .isEqualTo(isSaturated);
+    }
+
     @Test
     void shouldShowDerivedSettingsAndNameRowsWithEqualOnes() {
         for (final String spec : List.of("udp", "udp?mtu=8k", "udp?mtu=1408")) {

@@ -43,7 +43,8 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
                     "accepted " + NumberFormats.percent(acceptedFraction) + " of the scheduled messages");
         }
         final double achievedFraction = metrics.achievedPerSecond() / arrivals.ratePerSecond();
-        if (achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measurementSeconds)) {
+        if (achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measurementSeconds)
+                && !Saturation.isBacklogTransient(metrics.standingQueueFraction())) {
             return StepEvaluation.saturated("sent " + NumberFormats.percent(achievedFraction) + " of the rate");
         }
         if (metrics.standingQueueFraction() > Saturation.MAX_STANDING_QUEUE) {

@@ -336,6 +336,10 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         final long totalStaleCount = staleCount();
         replayedTrace()
                 .ifPresent(trace -> sender.discountBursts(trace, sender.accepted() + unsentCount, ratePerSecond()));
+        sender.transientDelayNs += trackers.stream()
+                .mapToLong(tracker -> tracker.standingQueue.pauseNs())
+                .max()
+                .orElseThrow();
         final PhaseReport report = PhaseReport.of(
                 sender, unsentCount, trackers, serverCorruptCount, totalStaleCount - previousStaleCount, elapsedNs);
         previousStaleCount = totalStaleCount;

@@ -38,7 +38,7 @@ public final class PacedSender {
     final LatencyRecorder sendLag = LatencyRecorder.withoutEpisodes();
 
     long lastIntendedNs; // of the last message that was sent
-    long burstDelayNs; // the queue at the end of the phase that the bursts of a trace explain
+    long transientDelayNs; // the queue at the end of the phase that a pause or the bursts of a trace explain
     private long startNs;
     private boolean hasStarted;
     private long nextSequence;
@@ -90,7 +90,7 @@ public final class PacedSender {
         nextSequence = 0;
         backPressureCount = 0;
         backlog = 0;
-        burstDelayNs = 0;
+        transientDelayNs = 0;
         scheduleLag.reset();
         sendLag.reset();
         sendTimestamps.clear();
@@ -207,7 +207,7 @@ public final class PacedSender {
     void discountBursts(final ReplayTrace trace, final long scheduledCount, final double ratePerSecond) {
         final long burstBacklog = trace.backlogAtMeanRate(scheduledCount, endOffsetNs, ratePerSecond);
         backlog = Math.max(0, backlog - burstBacklog);
-        burstDelayNs = (long) (burstBacklog * NS_PER_SECOND / ratePerSecond);
+        transientDelayNs += (long) (burstBacklog * NS_PER_SECOND / ratePerSecond);
     }
 
     /** Returns the intended send time of the next message. Starts the schedule if necessary. */

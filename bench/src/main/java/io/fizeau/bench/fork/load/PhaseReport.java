@@ -74,7 +74,7 @@ public record PhaseReport(
                 elapsedNs,
                 trackers.stream()
                         .mapToDouble(tracker -> tracker.standingQueue.fraction(
-                                sender.accepted() / trackers.size(), sender.lastIntendedNs, sender.burstDelayNs))
+                                sender.accepted() / trackers.size(), sender.lastIntendedNs, sender.transientDelayNs))
                         .max()
                         .orElseThrow());
     }

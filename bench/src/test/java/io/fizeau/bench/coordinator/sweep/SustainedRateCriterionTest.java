@@ -50,14 +50,22 @@ class SustainedRateCriterionTest {
     @Test
     void shouldFailWhenBacklogDrainsAfterMeasurement() {
         StepEvaluation evaluation = NO_SLO.evaluate(
-                new StepMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0, 0), TEN_K, 1);
+                new StepMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0.3, 0), TEN_K, 1);
 
         assertThat(evaluation.reason()).isEqualTo("saturated: sent 61 % of the rate");
     }
 
     @Test
+    void shouldPassAStepThatEndedInAPause() {
+        StepMetrics metrics =
+                new StepMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0, 0);
+
+        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(StepOutcome.PASS);
+    }
+
+    @Test
     void shouldToleratePoissonVariance() {
-        StepMetrics metrics = new StepMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0, 0);
+        StepMetrics metrics = new StepMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0.005, 0);
 
         assertThat(NO_SLO.evaluate(metrics, Arrivals.parse("poisson", 10_000, 0), 1)
                         .outcome())

@@ -3,8 +3,11 @@ package io.fizeau.bench.fork.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.fizeau.results.metric.Saturation;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each phase has one message per millisecond, over a path with a latency of 50 ms. */
 class StandingQueueTest {
@@ -38,6 +41,59 @@ class StandingQueueTest {
         queue.record(0, 50 * MS);
         queue.record(500 * MS, 600 * MS);
         assertThat(queue.fraction(2, 500 * MS, 0)).isZero();
+    }
+
+    @Test
+    void shouldIgnoreAConstantDelayThatOnlyAFewMessagesEscape() {
+        assertThat(fraction(MESSAGES, 0, sequence -> sequence % 300 == 0 && sequence < 750 ? 0 : 30 * MS))
+                .isZero();
+    }
+
+    @Test
+    void shouldMeasureAFullQueueThatDropsMessages() {
+        StandingQueue queue = new StandingQueue();
+        for (int sequence = 0; sequence < MESSAGES; sequence += sequence < 30 ? 1 : 2) {
+            queue.record(sequence * MS, (sequence + 50 + Math.min(30, sequence)) * MS);
+        }
+        assertThat(queue.fraction(MESSAGES, (MESSAGES - 1) * MS, queue.pauseNs()))
+                .isCloseTo(0.03, within(0.003));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 800", "1000, 300", "7500, 800"})
+    void shouldIgnoreAPauseAtAnyTime(int phaseMs, int pauseMs) {
+        for (int startMs = -pauseMs; startMs < phaseMs; startMs += 10) {
+            assertThat(fractionOfServer(phaseMs, 1, 0.3, startMs, pauseMs))
+                    .as("a pause from %d ms", startMs)
+                    .matches(Saturation::isBacklogTransient);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // send interval in ms, utilization, start and length of a pause in ms
+        "1, 1.02, 0, 0",
+        "1, 1.02, 100, 20",
+        "1, 1.02, 600, 800",
+        "1, 20, 0, 0",
+        "50, 1.02, 0, 0",
+        "1, 0.1, 100, 1900"
+    })
+    void shouldDetectAnOverloadOrAServerThatStopped(int intervalMs, double utilization, int startMs, int pauseMs) {
+        assertThat(fractionOfServer(MESSAGES, intervalMs, utilization, startMs, pauseMs))
+                .isGreaterThan(Saturation.MAX_STANDING_QUEUE);
+    }
+
+    /** Simulates a FIFO server with a constant service time and one pause. */
+    private static double fractionOfServer(int phaseMs, int intervalMs, double utilization, int startMs, int pauseMs) {
+        StandingQueue queue = new StandingQueue();
+        double freeMs = 0;
+        for (int intendedMs = 0; intendedMs < phaseMs; intendedMs += intervalMs) {
+            double beginMs = Math.max(freeMs, intendedMs);
+            freeMs = (beginMs < startMs ? beginMs : Math.max(beginMs, startMs + pauseMs)) + utilization * intervalMs;
+            queue.record(intendedMs * MS, (long) ((freeMs + 50) * MS));
+        }
+        return queue.fraction(phaseMs / intervalMs, (phaseMs - intervalMs) * MS, queue.pauseNs());
     }
 
     private static double fraction(int arrivedCount, long burstDelayNs, LongUnaryOperator queueingNs) {

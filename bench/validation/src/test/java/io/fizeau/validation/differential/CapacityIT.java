@@ -16,6 +16,8 @@ class CapacityIT extends DifferentialCases {
         return Map.of(
                 "buffers",
                 () -> assertBetween(maxRate("tcp-nio", "14k", "40%", 100), 0.8 * 10_000 / 1.4, 10_000),
+                "nagle",
+                this::checkNagle,
                 "saturated-rows",
                 this::checkSaturatedRows);
     }
@@ -41,6 +43,15 @@ class CapacityIT extends DifferentialCases {
         return result.table().at("/curves/0/brackets/0/sustainedPerSecond").asDouble();
     }
 
+    /** Nagle's algorithm delays all but the first messages equally, which is no backlog. */
+    private void checkNagle() throws Exception {
+        CommandResult result =
+                fizeau("sweep --transports tcp-nio?noDelay=false --impair delay=10ms --from 250 --precision 50%%");
+        assertThat(result.table().at("/curves/0/brackets/0/sustainedPerSecond").asDouble())
+                .as(result.text())
+                .isGreaterThanOrEqualTo(1_000);
+    }
+
     /** The backlog fits into the buffers, overflows them, or is too long to drain. */
     private void checkSaturatedRows() throws Exception {
         for (String load : List.of(
@@ -49,7 +60,7 @@ class CapacityIT extends DifferentialCases {
                 "aeron-udp --rates 5k",
                 "tcp-nio --rates 50k")) {
             CommandResult result =
-                    fizeau("run --suites openloop --transports %s -- -w 1s -p service=constant:1ms", load);
+                    fizeau("run --suites openloop --transports %s -- -w 1s -r 1s -p service=constant:1ms", load);
             assertThat(result.finding("SATURATED")).as(result.text()).isPresent();
         }
     }
