@@ -10,7 +10,7 @@ timeLimit: 10m # for the additional rounds of a run with variants or --precision
 # What is not set here comes from the quick.yaml of a study, or else from the benchmark's @Param annotations.
 perSuite:
   roundtrip: {transports: &transports [tcp-nio, aeron-udp, aeron-ipc], sizes: 32}
-  openloop: {transports: *transports, sizes: 32}
+  openloop: {transports: *transports, sizes: 32, rounds: 4} # in any preset, its forks add up to at least 30 s
   throughput:
     transports: *transports
     sizes: 32

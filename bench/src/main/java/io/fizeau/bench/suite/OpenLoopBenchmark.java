@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
@@ -84,6 +85,7 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     public String maxExtension;
 
     private OpenLoop loop;
+    private int remainingWarmUpIterations; // written by open and endIteration
 
     /**
      * Opens client and server, and verifies the full payload of a few messages.
@@ -106,10 +108,14 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
                                 : 0),
                 VERIFIED_MESSAGES);
         loop = trial.loop();
+        remainingWarmUpIterations = params.getWarmup().getCount();
     }
 
     @Override
     public void endIteration() {
+        if (--remainingWarmUpIterations == 0) {
+            trial.extend(BenchProperties.windowOffset());
+        }
         trial.extendForLosses(maxExtension);
         super.endIteration();
     }

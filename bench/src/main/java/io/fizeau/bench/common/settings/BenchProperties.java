@@ -24,6 +24,9 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
      */
     public static final String WARM_UP_LIMIT_MS_PROPERTY = "fizeau.warmUpLimitMs";
 
+    /** The property with the time by which an open loop prolongs its last warm-up iteration. */
+    public static final String WINDOW_OFFSET_MS_PROPERTY = "fizeau.windowOffsetMs";
+
     /** The property with the path of the emulated link's control socket. */
     public static final String LINK_PROPERTY = LinkControlServer.PROPERTY;
 
@@ -48,6 +51,11 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** Returns the time limit of the adaptive warm-up in this fork; zero if the warm-up is fixed. */
     public static Duration warmUpLimit() {
         return Duration.ofMillis(Long.getLong(WARM_UP_LIMIT_MS_PROPERTY, 0));
+    }
+
+    /** Returns the time by which an open loop in this fork prolongs its last warm-up iteration. */
+    public static Duration windowOffset() {
+        return Duration.ofMillis(Long.getLong(WINDOW_OFFSET_MS_PROPERTY, 0));
     }
 
     /** Returns the converted trace, or empty if the run replays none. */

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
@@ -280,11 +281,15 @@ public final class Experiment {
         if (has(WARMUP) && JmhArguments.contains(commandLine.jmh, "-w")) {
             newValues.remove(WARMUP);
         }
+        if (has(DURATION) && !commandLine.has(DURATION) && JmhArguments.contains(commandLine.jmh, "-r")) {
+            newValues.remove(DURATION);
+        }
+        final List<String> ownJmh = commandLine.has(DURATION) ? JmhArguments.withoutMeasurementTime(jmh) : jmh;
         return new Experiment(
                 kind,
                 jar,
                 newValues,
-                Stream.concat(jmh.stream(), commandLine.jmh.stream()).toList(),
+                Stream.concat(ownJmh.stream(), commandLine.jmh.stream()).toList(),
                 declaredVariants,
                 perSuite.stream()
                         .filter(commandLine::selects)

@@ -20,6 +20,9 @@ public final class ExperimentKeys {
     /** The maximum measurement time of a sweep's fork. A step that needs more samples stays inconclusive. */
     public static final Duration MAX_STEP_TIME = Duration.ofSeconds(12);
 
+    /** The time for which a tail under load is measured by default. It covers several pauses that are seconds apart. */
+    public static final Duration TAIL_DURATION = Duration.ofSeconds(30);
+
     private static final Set<ExperimentKind> FOR_ALL = Set.of(ExperimentKind.values());
     private static final Set<ExperimentKind> FOR_TRANSPORTS = Set.of(ExperimentKind.SUITES, ExperimentKind.SWEEP);
     private static final Set<ExperimentKind> FOR_RUN = Set.of(ExperimentKind.SUITES, ExperimentKind.JAR);
@@ -296,6 +299,13 @@ public final class ExperimentKeys {
             "N",
             "a fixed number of forks for each row; default: set by the preset, or with variants or --against,"
                     + " as many as a verdict needs");
+    public static final ExperimentKey<Duration> DURATION = common(
+            "duration",
+            FOR_SUITES,
+            ValueType.duration(Duration.ofMillis(1), Duration.ofDays(2)),
+            "TIME",
+            "the measured time of each row, divided among the planned rounds; default: set by the preset, and at least "
+                    + TAIL_DURATION.toSeconds() + "s for openloop");
     public static final ExperimentKey<Double> PRECISION = common(
             "precision",
             FOR_RUN,

@@ -155,6 +155,11 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
         return filter(arguments, key -> !key.equals("-w") && !key.equals("-wi"));
     }
 
+    /** Returns the arguments without {@code -r}. */
+    static List<String> withoutMeasurementTime(final List<String> arguments) {
+        return filter(arguments, key -> !key.equals("-r"));
+    }
+
     /** Returns whether the arguments contain an option, such as {@code -w}. */
     public static boolean contains(final List<String> arguments, final String option) {
         return byKey(arguments).containsKey(option);
@@ -225,7 +230,7 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
         return toDuration(warmupTime(suite))
                 .multipliedBy(warmupIterations(suite))
                 .plus(warmupIterations(suite) > 1 || !warmUpLimit().isZero() ? JIT_WARM_UP_ESTIMATE : Duration.ZERO)
-                .plus(toDuration(measurementTime()).multipliedBy(measurementIterations()));
+                .plus(totalMeasurementTime());
     }
 
     /**
@@ -271,6 +276,11 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
         return atLeast(
                 options.getMeasurementTime().orElse(TimeValue.seconds(DEFAULT_TIME.toSeconds())),
                 minTimes.measurement());
+    }
+
+    /** Returns the duration of all measurement iterations of a fork. */
+    public Duration totalMeasurementTime() {
+        return toDuration(measurementTime()).multipliedBy(measurementIterations());
     }
 
     /** Returns the duration of the longest iteration of a suite's fork. */

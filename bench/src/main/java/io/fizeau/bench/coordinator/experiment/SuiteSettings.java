@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.experiment;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
@@ -93,7 +94,7 @@ public record SuiteSettings(
                 commandLine.has(IMPAIR) ? List.of() : impairments,
                 commandLine.has(ROUNDS) ? 0 : rounds,
                 JmhArguments.contains(commandLine.jmh(), "-w") ? Duration.ZERO : warmup,
-                newJmh,
+                commandLine.has(DURATION) ? JmhArguments.withoutMeasurementTime(newJmh) : newJmh,
                 newPerLink);
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.Suite;
@@ -57,6 +58,12 @@ record SelectedBenchmark(
     /** Returns the user's settings that determine the impairments; empty if they are defaults. */
     Optional<SuiteSettings> impairmentSelection() {
         return selection(selection -> !selection.impairments().isEmpty());
+    }
+
+    /** Returns whether the user has set JMH's {@code -r}. */
+    boolean hasExplicitIterationTime() {
+        return selection(selection -> JmhArguments.contains(selection.jmh(), "-r"))
+                .isPresent();
     }
 
     private Optional<SuiteSettings> selection(final Predicate<SuiteSettings> setsValue) {

@@ -1,11 +1,13 @@
 package io.fizeau.bench.coordinator.plan;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TAIL_DURATION;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
@@ -119,7 +121,7 @@ public final class SuitePlanner implements RowCatalog {
         validation.checkScenarios(rows);
         rows.forEach(row -> validation.checkParams(row, registry.apply(row)));
 
-        final Map<PlannedRow, JmhArguments> jmhByRow = jmhByRow(benchmarks, rows);
+        final Map<PlannedRow, JmhArguments> jmhByRow = jmhByRow(benchmarks, rows, experiment.get(DURATION));
         final Function<PlannedRow, JmhArguments> jmh = row -> Objects.requireNonNull(jmhByRow.get(row));
         final List<List<PlannedRow>> scenarios = TransportRows.scenarios(rows, request.variants());
         final SlicePlan slices = SlicePlan.of(request, scenarios, jmh, registry);
@@ -267,13 +269,16 @@ public final class SuitePlanner implements RowCatalog {
 
     /** Returns the JMH options of each row. A time that the user has not set is at least what the row's link needs. */
     private static Map<PlannedRow, JmhArguments> jmhByRow(
-            final List<SelectedBenchmark> benchmarks, final List<PlannedRow> rows) {
+            final List<SelectedBenchmark> benchmarks, final List<PlannedRow> rows, final Duration duration) {
+        DURATION.rejectIf(
+                !duration.isZero() && benchmarks.stream().allMatch(SelectedBenchmark::hasExplicitIterationTime),
+                "cannot be combined with JMH's -r: both set the measured time");
         final Map<PlannedRow, JmhArguments> jmhByRow = new HashMap<>();
         for (final SelectedBenchmark benchmark : benchmarks) {
-            final JmhArguments jmh = jmh(benchmark);
+            final JmhArguments jmh = jmh(benchmark, duration);
             final SuiteSettings selected = SuiteSettings.merge(benchmark.selections().stream());
             final boolean isWarmUpSet = !selected.warmup().isZero() || JmhArguments.contains(selected.jmh(), "-w");
-            final boolean isMeasurementSet = JmhArguments.contains(selected.jmh(), "-r");
+            final boolean isMeasurementSet = !duration.isZero() || benchmark.hasExplicitIterationTime();
             for (final PlannedRow row : rows) {
                 if (row.benchmark().equals(benchmark.benchmark())) {
                     final IterationTimes times = benchmark.suite().linkTimes(row.params());
@@ -288,25 +293,39 @@ public final class SuitePlanner implements RowCatalog {
         return jmhByRow;
     }
 
-    /** Returns a benchmark's JMH options. The preset's measurement time is extended to cover a trace. */
-    private static JmhArguments jmh(final SelectedBenchmark benchmark) {
+    /**
+     * Returns a benchmark's JMH options. The preset's measurement time is extended to cover a trace, or the rare pauses
+     * that make the tail of an open loop.
+     *
+     * @param duration the measured time of a row; zero if the user has set none.
+     */
+    private static JmhArguments jmh(final SelectedBenchmark benchmark, final Duration duration) {
         final SuiteSettings settings = benchmark.settings();
         final JmhArguments jmh =
                 ExperimentException.attributeTo("jmh", () -> JmhArguments.parse(settings.jmh(), settings.warmup()));
-        long replayMs = 0;
-        for (final PlannedSizes sizes : benchmark.workload().sizes()) {
-            for (final String rate : settings.rates()) {
-                replayMs = Math.max(replayMs, sizes.replayTime(rate).toMillis());
-            }
-        }
-        replayMs = Math.min(replayMs, MAX_DEFAULT_REPLAY_TIME.toMillis());
-        if (replayMs <= jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS)
-                || benchmark.selections().stream().anyMatch(each -> JmhArguments.contains(each.jmh(), "-r"))) {
+        final double iterations = (double) settings.rounds() * jmh.measurementIterations();
+        final long timeMs =
+                (long) Math.ceil(duration.isZero() ? minIterationMs(benchmark, iterations) : duration.toMillis() / iterations);
+        if (benchmark.hasExplicitIterationTime()
+                || (duration.isZero() && timeMs <= jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS))) {
             return jmh;
         }
         final List<String> arguments = new ArrayList<>(settings.jmh());
-        arguments.addAll(List.of("-r", replayMs + "ms"));
+        arguments.addAll(List.of("-r", timeMs + "ms"));
         return JmhArguments.parse(arguments, settings.warmup());
+    }
+
+    private static double minIterationMs(final SelectedBenchmark benchmark, final double iterationsPerRow) {
+        if (!benchmark.workload().hasTrace()) {
+            return benchmark.suite().equals(TransportSuites.OPEN_LOOP) ? TAIL_DURATION.toMillis() / iterationsPerRow : 0;
+        }
+        long replayMs = 0;
+        for (final PlannedSizes sizes : benchmark.workload().sizes()) {
+            for (final String rate : benchmark.settings().rates()) {
+                replayMs = Math.max(replayMs, sizes.replayTime(rate).toMillis());
+            }
+        }
+        return (double) Math.min(replayMs, MAX_DEFAULT_REPLAY_TIME.toMillis());
     }
 
     /**
@@ -403,6 +422,7 @@ public final class SuitePlanner implements RowCatalog {
         final Duration extension = suite.minIterationTime(row.params())
                 .minusMillis(jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS));
         final Duration plannedDuration = jmh.forkTime(suite)
+                .plus(WindowOffsets.of(row, jmh).mean(row.rounds()))
                 .plus(extension.isNegative() ? Duration.ZERO : extension.multipliedBy(jmh.measurementIterations()));
         final String rate = row.params().get(Params.RATE);
         if (rate == null) {

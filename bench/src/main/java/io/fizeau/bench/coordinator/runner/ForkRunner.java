@@ -12,6 +12,7 @@ import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.coordinator.plan.ForkSharing;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.coordinator.plan.WindowOffsets;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.source.JmhLog;
@@ -129,7 +130,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 runShared(List.of(row), any -> index, round).get(row));
     }
 
-    /** Repeats the fork if the run was suspended meanwhile. The round determines the seed of an impaired link. */
+    /** Repeats the fork if the run was suspended meanwhile. The round determines a link's seed and the window offset. */
     @Override
     public Map<PlannedRow, ForkOutcome> runShared(
             final List<PlannedRow> rows, final ToIntFunction<PlannedRow> indexOf, final int round) {
@@ -138,7 +139,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         final List<Integer> indexes =
                 fork.rows().stream().map(indexOf::applyAsInt).toList();
         final Options options =
-                fork.options(options(row, indexes, Optional.empty()).build());
+                fork.options(options(row, indexes, round, Optional.empty()).build());
         final ForkOutcome outcome = JobControl.repeatIfSuspended(
                 () -> run(row, round, options, forkTimeout(row).multipliedBy(indexes.size())),
                 () -> indexes.forEach(folder::discardFork));
@@ -164,7 +165,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
      */
     ProfiledFork profile(final PlannedRow row, final int round) {
         final Options options = baseOptions(row, ProcessProfiler.JVM_OPTIONS)
-                .jvmArgsAppend(appendedJvmArgs(row, 0, Optional.empty()))
+                .jvmArgsAppend(appendedJvmArgs(row, 0, round, Optional.empty()))
                 .addProfiler(FlameGraphProfiler.class)
                 .build();
         final ForkOutcome outcome = JobControl.repeatIfSuspended(() -> run(row, round, options), () -> {});
@@ -217,7 +218,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 slicing.warmUpSlices(),
                 slicing.slicesPerInterval(),
                 notes.directory().resolve(index + ".sock"));
-        final Options options = options(row, List.of(index), Optional.of(settings))
+        final Options options = options(row, List.of(index), 0, Optional.of(settings))
                 .warmupIterations(slicing.warmUpSlices())
                 .warmupTime(timeValue(slicing.warmUpTime()))
                 .measurementIterations(slicing.slices())
@@ -316,10 +317,10 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     private ChainedOptionsBuilder options(
-            final PlannedRow row, final List<Integer> indexes, final Optional<SliceSettings> sliceSettings) {
+            final PlannedRow row, final List<Integer> indexes, final int round, final Optional<SliceSettings> sliceSettings) {
 
         final ChainedOptionsBuilder options =
-                baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, indexes.get(0), sliceSettings));
+                baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, indexes.get(0), round, sliceSettings));
         // This profiler is added first, so that its allocations at iteration boundaries are not attributed to the
         // benchmark.
         options.addProfiler(PauseProfiler.class);
@@ -353,8 +354,14 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                         .plusSeconds(ITERATION_TIMEOUT_MARGIN_S + connectTimeSeconds(row));
     }
 
-    private static Duration maxOverrun(final PlannedRow row) {
-        return OpenLoopParams.maxOverrun(row.params()).plus(IterationExtension.limit(row.params()));
+    private Duration maxOverrun(final PlannedRow row) {
+        return OpenLoopParams.maxOverrun(row.params())
+                .plus(IterationExtension.limit(row.params()))
+                .plus(windowOffsets(row).range());
+    }
+
+    private WindowOffsets windowOffsets(final PlannedRow row) {
+        return WindowOffsets.of(row, jmhByRow.apply(row));
     }
 
     private Duration warmUpLimit(final PlannedRow row) {
@@ -385,7 +392,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     private String[] appendedJvmArgs(
-            final PlannedRow row, final int index, final Optional<SliceSettings> sliceSettings) {
+            final PlannedRow row, final int index, final int round, final Optional<SliceSettings> sliceSettings) {
         final List<String> arguments = new ArrayList<>();
         // This property must come first, because JvmCommand treats it as the end of the options that servers inherit.
         arguments.add("-D" + BenchProperties.NOTES_PROPERTY + '='
@@ -394,6 +401,10 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         if (!warmUpLimit(row).isZero()) {
             arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '='
                     + warmUpLimit(row).toMillis());
+        }
+        final Duration offset = windowOffsets(row).inRound(round);
+        if (!offset.isZero()) {
+            arguments.add("-D" + BenchProperties.WINDOW_OFFSET_MS_PROPERTY + '=' + offset.toMillis());
         }
         arguments.addAll(SHORT_SHUTDOWN);
         arguments.addAll(launch.workloadArgs());

@@ -89,6 +89,7 @@ class OptionEffectIT {
             Map.entry("baseline", "tcp-nio"),
             Map.entry("preset", "standard"),
             Map.entry("rounds", "9"),
+            Map.entry("duration", "77s"),
             Map.entry("timeLimit", "7m"),
             Map.entry("noSlices", "true"),
             Map.entry("failOnRegression", "true"),
