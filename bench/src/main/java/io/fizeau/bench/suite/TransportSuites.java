@@ -70,6 +70,7 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.of(Metrics.P99),
                             SuiteColumn.of(Metrics.P999),
                             SuiteColumn.of(Metrics.MAX),
+                            SuiteColumn.of(Metrics.MEASURED_TIME),
                             SuiteColumn.of("lag", Metrics.SCHEDULE_LAG),
                             SuiteColumn.of(Metrics.MISSING),
                             RETRANSMISSIONS)

@@ -45,6 +45,7 @@ public final class MetricReaders {
                 fork -> ForkMetrics.throughputPerSecond(fork) * row.key().messageBytes() / BYTES_PER_MB;
             case "goodput" -> ForkMetrics::goodputMbit;
             case "batchBytes" -> MetricReaders::batchBytes;
+            case "measured" -> OpenLoopMetrics::measuredMs;
             case "missing" -> OpenLoopMetrics::missingCount;
             case "model:goodput" -> modelValue(row);
             case "model:ratio" -> modelRatio(row);

@@ -5,6 +5,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metrics;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The metrics of an open-loop fork: latencies from the intended send time, schedule lag, and message counters. Times
@@ -75,6 +76,12 @@ public final class OpenLoopMetrics {
                 ? acceptedFraction(fork)
                 : Math.min(acceptedFraction(fork), acceptedInTimeFraction(fork));
         return !(fraction < MIN_ACCEPTED_FRACTION);
+    }
+
+    /** Returns the measured time, including an extension that JMH does not time; NaN without message counters. */
+    static double measuredMs(final ForkResult fork) {
+        final double sentCount = acceptedInTimeFraction(fork) * count(fork, "scheduled");
+        return TimeUnit.SECONDS.toMillis(1) * sentCount / ForkMetrics.throughputPerSecond(fork);
     }
 
     /** Returns the number of lost and unsent messages. Percentiles count them as censored at the deadline. */

@@ -56,6 +56,9 @@ public final class Metrics {
     /** Derived: the messages of an open loop that were lost or never sent. */
     public static final Metric MISSING = total("missing");
 
+    /** Derived: the time for which the forks of an open loop sent measured messages. */
+    public static final Metric MEASURED_TIME = descriptive("measured", "ms").withAggregation(Aggregation.SUM);
+
     /** The 99th percentile of the schedule lag of an open loop. */
     public static final Metric SCHEDULE_LAG =
             descriptive("scheduleLag:p99", NS).withAggregation(Aggregation.GEOMETRIC_MEAN);

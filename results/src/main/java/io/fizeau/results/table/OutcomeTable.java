@@ -11,7 +11,6 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
@@ -54,11 +53,12 @@ final class OutcomeTable {
 
     DocumentTable table(final int width) {
         for (final SuiteColumn column : SuiteTable.columns(evaluation, scenarios, false)) {
-            addColumn(
-                    column.heading(),
-                    column.equals(SuiteColumn.CPU)
-                            ? this::cpuTime
-                            : member -> SuiteTable.text(evaluation, member, column));
+            if (column.equals(SuiteColumn.CPU)) {
+                final CpuColumn cpu = new CpuColumn(evaluation, members);
+                addColumn(cpu.heading(), cpu::total);
+            } else {
+                addColumn(column.heading(), member -> SuiteTable.text(evaluation, member, column));
+            }
         }
         if (suite.diagnosed()) {
             columns.put(
@@ -255,20 +255,6 @@ final class OutcomeTable {
         if (members.stream().map(cell).anyMatch(text -> !text.equals(NumberFormats.NONE))) {
             columns.put(GridColumn.right(heading), cell);
         }
-    }
-
-    /** Returns the CPU time of client and server together. A server that is not Fizeau's has none. */
-    private String cpuTime(final ScenarioMember member) {
-        final MetricValue client = evaluation.value(member, Metrics.CLIENT_CPU);
-        final MetricValue server = evaluation.value(member, Metrics.SERVER_CPU);
-        if (client.isPresent() && server.isPresent()) {
-            return (client.isRescaled() ? MetricValue.RESCALED_MARK : "")
-                    + NumberFormats.duration(client.value() + server.value());
-        }
-        if (client.isPresent() || server.isPresent()) {
-            return client.isPresent() ? "client " + client.text() : "server " + server.text();
-        }
-        return NumberFormats.NONE;
     }
 
     List<ScenarioMember> bestFirst(final Scenario scenario) {

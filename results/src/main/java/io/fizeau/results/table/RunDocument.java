@@ -357,6 +357,9 @@ final class RunDocument {
                 " ",
                 "Times and rates are geometric means over forks, and from p90 on, percentiles of all messages; range: lowest to highest fork.",
                 perMessageHeadings.isEmpty() ? "" : perMessageHeadings + ": client/server.",
+                headings.contains(CpuColumn.SHARE_HEADING)
+                        ? "CPU: client/server, as a share of one CPU where a thread mostly spins idle."
+                        : "",
                 hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : "",
                 hasRescaledValue() ? RESCALED_LEGEND : ""));
         evaluation.scenarios().forEach(scenario -> legend.add(scenario.suite().legend()));

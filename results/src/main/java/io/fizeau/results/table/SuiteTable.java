@@ -14,6 +14,7 @@ import io.fizeau.results.metric.MetricReaders;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.suite.DefaultBaseline;
+import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
@@ -125,7 +126,7 @@ final class SuiteTable {
     /**
      * Returns the suite's columns, preceded by one for each primary or lead metric that they lack.
      *
-     * @param isFull false for only the primary metrics, and the CPU time or the columns that replace it.
+     * @param isFull false for only the primary metrics, what qualifies their tail, and the CPU time or the columns that replace it.
      */
     static List<SuiteColumn> columns(
             final RunEvaluation evaluation, final List<Scenario> scenarios, final boolean isFull) {
@@ -142,7 +143,7 @@ final class SuiteTable {
         final List<SuiteColumn> declaredColumns = new ArrayList<>();
         for (final SuiteColumn column : suite.columns()) {
             final boolean isKeyColumn = column.metrics().size() == 1
-                    && keyMetricIds.contains(column.metrics().get(0).id());
+                    && (keyMetricIds.contains(column.metrics().get(0).id()) || qualifiesTail(suite, column));
             if (isKeyColumn || (column.table().isEmpty() && (isFull || column.abridged()))) {
                 declaredColumns.add(column);
             }
@@ -165,7 +166,20 @@ final class SuiteTable {
         return columns;
     }
 
+    /** A percentile under load says nothing about pauses that are too rare for it, or for the measured time. */
+    private static boolean qualifiesTail(final SuiteDescriptor suite, final SuiteColumn column) {
+        return suite.loop() == LoadModel.OPEN
+                && suite.columns().stream().noneMatch(SuiteColumn::abridged)
+                && List.of(Metrics.MAX.id(), Metrics.MEASURED_TIME.id())
+                        .contains(column.metrics().get(0).id());
+    }
+
     private void addMetrics(final SuiteColumn column) {
+        if (column.equals(SuiteColumn.CPU)) {
+            final CpuColumn cpu = new CpuColumn(evaluation, members);
+            addColumn(GridColumn.right(cpu.heading()), cpu::bySide);
+            return;
+        }
         final Metric firstMetric = column.metrics().get(0);
         addColumn(GridColumn.right(column.heading()), member -> text(evaluation, member, column));
         if (firstMetric.id().equals(firstMeasuredPrimary().id())) {

@@ -164,6 +164,7 @@ class EverySuiteTest {
             return;
         }
         assertThat(headings.subList(1, headings.indexOf(SuiteColumn.CPU.heading())))
+                .filteredOn(heading -> !heading.equals(Metrics.MAX.label())) // it only qualifies a tail
                 .hasSameSizeAs(suite.primaryMetrics());
         assertThat(execute("show", run, "--fail-on-regression").errors())
                 .filteredOn(line -> line.startsWith("Worse: new") && line.contains("CPU time"))

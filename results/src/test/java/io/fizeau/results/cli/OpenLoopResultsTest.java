@@ -224,6 +224,15 @@ class OpenLoopResultsTest {
     }
 
     @Test
+    void shouldShowTheMaximumAndTheMeasuredTimeOfAllForks() {
+        builder.transport("udp", "spinning");
+        for (int round = 0; round < 4; round++) {
+            builder.openLoop(round, "udp", "1k", 7_500, 7_500, 0, 1e4, round == 2 ? 2e8 : 1e5);
+        }
+        assertThat(execute("show", builder.write())).containsPattern("max +measured.*\n.* 400 ms +30.0 s");
+    }
+
+    @Test
     void shouldShowDerivedSettingsAndNameRowsWithEqualOnes() {
         for (final String spec : List.of("udp", "udp?mtu=8k", "udp?mtu=1408")) {
             builder.transport(spec, "spinning")
