@@ -2,6 +2,7 @@ package io.fizeau.bench.engine;
 
 import io.fizeau.bench.agent.SliceTurn;
 import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.results.diagnosis.Counter;
@@ -65,6 +66,9 @@ public final class FakeForks implements ForkLauncher {
     public ToDoubleFunction<PlannedRow> timeNs = row -> 100;
     /** The counters of a row that measures a rate; empty for one that measures a time. */
     public Function<PlannedRow, Map<Counter, Double>> counters = row -> Map.of();
+
+    /** The rate above which an open loop has one pause of 400 ms if it measures for over 5 s. */
+    public double pausingRatePerSecond = Double.POSITIVE_INFINITY;
 
     /** The factor by which slices change a row's time. */
     ToDoubleFunction<PlannedRow> sliceFactor = row -> 1;
@@ -149,12 +153,17 @@ public final class FakeForks implements ForkLauncher {
         double accepted = Math.min(ratePerSecond, capacityPerSecond) * seconds;
         Histogram histogram = new Histogram(3);
         histogram.recordValueWithCount(1_000, (long) accepted);
+        LatencyRecorder responses = LatencyRecorder.withEpisodes();
+        double pauseNs = seconds > 5 && ratePerSecond > pausingRatePerSecond ? 4e8 : 0;
+        for (int i = 0; i < accepted; i++) {
+            responses.record((long) Math.max(1_000, pauseNs - i * 1e9 / ratePerSecond));
+        }
         RunResult result = result(
                 row,
                 Mode.Throughput,
                 List.of(
                         new ThroughputResult(ResultRole.PRIMARY, "", accepted, time.toNanos(), TimeUnit.SECONDS),
-                        new LatencyResult(IterationMetrics.RESPONSE, LatencyDistribution.of(histogram)),
+                        new LatencyResult(IterationMetrics.RESPONSE, responses.drain()),
                         new LatencyResult(IterationMetrics.SCHEDULE_LAG, LatencyDistribution.of(histogram)),
                         new ScalarResult("messages:scheduled", ratePerSecond * seconds, "#", AggregationPolicy.SUM),
                         new ScalarResult("messages:accepted", accepted, "#", AggregationPolicy.SUM)));

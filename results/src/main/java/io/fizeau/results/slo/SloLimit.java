@@ -42,6 +42,11 @@ public record SloLimit(String name, double percentile, long limitNs, String text
         return Metrics.percentile(name);
     }
 
+    /** Returns whether rare pauses can determine the limited value. */
+    public boolean isTail() {
+        return percentile >= 90;
+    }
+
     /** Returns whether the limit applies to the maximum latency. */
     public boolean isMax() {
         return percentile == 100;

@@ -72,9 +72,15 @@ public record SweepCurve(
                 .filter(point -> point.ratePerSecond() < sustainedPerSecond)
                 .filter(point ->
                         point.outcome() == RateOutcome.PASS && point.validity().isValid())
+                .filter(point -> point.hasConfirmation() || !hasConfirmationAt(sustainedPerSecond))
                 .mapToDouble(SweepPoint::ratePerSecond)
                 .max()
                 .orElse(0);
+    }
+
+    /** Returns whether longer forks have decided a rate. */
+    boolean hasConfirmationAt(final double ratePerSecond) {
+        return points.stream().anyMatch(point -> point.ratePerSecond() == ratePerSecond && point.hasConfirmation());
     }
 
     /** Returns what limits the lowest rate that failed; empty if none failed, or the suite has no diagnosis. */

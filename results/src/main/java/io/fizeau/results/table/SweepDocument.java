@@ -207,10 +207,21 @@ final class SweepDocument {
                             ? ""
                             : "; " + NumberFormats.rate(bracket.failedPerSecond()) + "/s failed in all");
         }
-        final String failureNote =
-                bracket.failureReason().isEmpty() ? "" : " (last fork: " + bracket.failureReason() + ')';
-        final String bracketText = NumberFormats.rate(bracket.sustainedPerSecond()) + "/s was sustained by all forks, "
-                + NumberFormats.rate(bracket.failedPerSecond()) + "/s failed in all" + failureNote;
+        final boolean hasFailedConfirmation = curve.hasConfirmationAt(bracket.failedPerSecond());
+        final String failureNote = bracket.failureReason().isEmpty()
+                ? ""
+                : (hasFailedConfirmation ? " (" : " (last fork: ") + bracket.failureReason() + ')';
+        final String failureText = NumberFormats.rate(bracket.failedPerSecond())
+                + (hasFailedConfirmation ? "/s failed its confirmation" : "/s failed in all")
+                + failureNote;
+        if (hasFailedConfirmation && bracket.state().equals("NONE_SUSTAINED")) {
+            return "none: " + failureText;
+        }
+        final String bracketText = NumberFormats.rate(bracket.sustainedPerSecond())
+                + (curve.hasConfirmationAt(bracket.sustainedPerSecond())
+                        ? "/s was confirmed by longer forks, "
+                        : "/s was sustained by all forks, ")
+                + failureText;
         final String text = switch (bracket.state()) {
             case "FOUND" -> NumberFormats.rate(bracket.sustainedPerSecond()) + "/s: " + bracketText;
             case "INCONSISTENT" ->
@@ -246,6 +257,7 @@ final class SweepDocument {
     private static String verdict(final SweepPoint point) {
         return (point.validity().isValid() ? "" : "INVALID, ")
                 + point.outcome().label()
+                + (point.hasConfirmation() ? " (confirmation)" : "")
                 + (point.outcome() == RateOutcome.INCONSISTENT
                         ? " (sustained in " + point.sustainedCount() + " of " + point.forkCount() + ')'
                         : "")

@@ -11,6 +11,7 @@ import java.util.List;
  * @param sustainedCount the number of forks that sustained the rate.
  * @param failedCount the number of forks that did not sustain the rate.
  * @param inconclusiveCount the number of forks without a decision.
+ * @param hasConfirmation whether the counts and reasons are those of the longer forks that were to confirm the rate.
  * @param reasons the distinct explanations of the failed and inconclusive forks.
  */
 public record SweepPoint(
@@ -23,6 +24,7 @@ public record SweepPoint(
         int sustainedCount,
         int failedCount,
         int inconclusiveCount,
+        boolean hasConfirmation,
         List<String> reasons,
         Validity validity) {
     /** Returns the combined outcome of the forks. */

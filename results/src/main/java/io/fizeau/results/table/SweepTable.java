@@ -6,6 +6,7 @@ import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
@@ -33,6 +34,15 @@ import java.util.stream.Stream;
  * @param curves one per variant, transport and scenario.
  */
 public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) implements CommandOutput {
+    /** The key of the fork note with the outcome of a step. */
+    public static final String OUTCOME_NOTE = "sweep";
+
+    /** The key of the fork note with the reason for that outcome. */
+    public static final String REASON_NOTE = "sweepReason";
+
+    /** The key of the note on the last fork of a confirmation: the number of forks for which its outcome stands. */
+    public static final String CONFIRMATION_NOTE = "sweepConfirmation";
+
     private static final String CSV_HEADER =
             "label,complete,variant,transport,wait_strategy,message_bytes,impair,params,"
                     + "offered_per_s,sent_per_s,p50_ns,p99_ns,p999_ns,schedule_lag_p99_ns,sustained,failed,inconclusive,outcome,reason,"
@@ -201,10 +211,13 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                         .toList()));
     }
 
-    /** Uses the decisions that the search made and recorded in the notes of each fork. */
+    /** Uses the decisions that the search made and recorded in the notes of each fork. A confirmation overrules the steps. */
     private static SweepPoint point(final Run run, final Row row) {
-        final int sustainedCount = count(row, RateOutcome.PASS);
-        final int inconclusiveCount = count(row, RateOutcome.INCONCLUSIVE);
+        final List<ForkResult> confirmations =
+                row.forks().stream().filter(SweepTable::endsConfirmation).toList();
+        final List<ForkResult> decisions = confirmations.isEmpty() ? row.forks() : confirmations;
+        final int sustainedCount = count(decisions, RateOutcome.PASS);
+        final int inconclusiveCount = count(decisions, RateOutcome.INCONCLUSIVE);
         return new SweepPoint(
                 row.key().number(SweepCurve.RATE),
                 RowMetrics.value(row, Metrics.SEND_RATE),
@@ -213,10 +226,11 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 RowMetrics.value(row, Metrics.P999),
                 RowMetrics.value(row, Metrics.SCHEDULE_LAG),
                 sustainedCount,
-                count(row, RateOutcome.FAIL),
+                count(decisions, RateOutcome.FAIL),
                 inconclusiveCount,
-                row.forks().stream()
-                        .map(fork -> fork.note("sweepReason"))
+                !confirmations.isEmpty(),
+                decisions.stream()
+                        .map(fork -> fork.note(REASON_NOTE))
                         .filter(reason -> !reason.isEmpty())
                         .distinct()
                         .toList(),
@@ -235,9 +249,14 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         };
     }
 
-    private static int count(final Row row, final RateOutcome outcome) {
-        return (int) row.forks().stream()
-                .filter(fork -> fork.note("sweep").equals(outcome.label()))
-                .count();
+    private static int count(final List<ForkResult> decisions, final RateOutcome outcome) {
+        return decisions.stream()
+                .filter(fork -> fork.note(OUTCOME_NOTE).equals(outcome.label()))
+                .mapToInt(fork -> endsConfirmation(fork) ? Integer.parseInt(fork.note(CONFIRMATION_NOTE)) : 1)
+                .sum();
+    }
+
+    private static boolean endsConfirmation(final ForkResult fork) {
+        return fork.note(CONFIRMATION_NOTE).matches("\\d{1,3}");
     }
 }

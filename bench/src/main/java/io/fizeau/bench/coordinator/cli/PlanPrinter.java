@@ -116,11 +116,14 @@ record PlanPrinter(RunContext context) implements RunListener {
         final SweepPlan sweep = SweepPlan.of(plan);
         final String limits =
                 sweep.limits().stream().map(limit -> " or " + limit.text()).collect(Collectors.joining());
+        final String confirmation = sweep.isConfirmed()
+                ? ", confirmed by " + SweepPlan.CONFIRMATION_FORKS + " of " + SWEEP_TIME.format(sweep.confirmationTime())
+                : "";
         println("Sweep: " + NumberFormats.pluralize(plan.schedule().rows().size(), "row")
                 + ", from " + plan.experiment().get(SWEEP_FROM) + "/s until the rate" + limits
                 + " fails, to within " + SWEEP_PRECISION.format(sweep.precision())
                 + ", " + NumberFormats.pluralize(sweep.rounds(), "fork") + " of " + SWEEP_TIME.format(sweep.stepTime())
-                + " near the limit, about "
+                + " near the limit" + confirmation + ", about "
                 + NumberFormats.estimate(sweep.estimatedDuration().plus(eta.minRemaining()))
                 + "; seed " + plan.schedule().seed());
     }

@@ -419,6 +419,12 @@ public final class ExperimentKeys {
             ValueType.duration(Duration.ofSeconds(1), MAX_STEP_TIME).withDefault(Duration.ofSeconds(1)),
             "TIME",
             "the measurement time of each fork, extended if a percentile needs more samples; by default at least 50 RTTs");
+    public static final ExperimentKey<Duration> SWEEP_DURATION = common(
+            "duration",
+            FOR_SWEEP,
+            ValueType.duration(Duration.ofSeconds(4), Duration.ofMinutes(10)).withDefault(TAIL_DURATION),
+            "TIME",
+            "the measured time that confirms the result, if --slo limits p90 or beyond");
 
     private ExperimentKeys() {}
 

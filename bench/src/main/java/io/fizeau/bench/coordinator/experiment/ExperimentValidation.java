@@ -21,10 +21,13 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPEED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPREAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_DURATION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.VIA;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
+import io.fizeau.results.slo.SloLimit;
 import java.util.List;
 import org.openjdk.jmh.runner.options.Options;
 
@@ -48,6 +51,10 @@ public final class ExperimentValidation {
                 experiment.get(WHY)
                         && (experiment.isRemote() || new ServerLocation(experiment.get(SERVER)).isExternal()),
                 "needs a server that it can restart on this host: 'fizeau show --full' has the diagnosis without trials");
+        SWEEP_DURATION.rejectIf(
+                experiment.has(SWEEP_DURATION)
+                        && experiment.get(SWEEP_SLO).stream().noneMatch(SloLimit::isTail),
+                "has no effect unless --slo limits p90 or beyond");
         final boolean hasTrace = !experiment.isDefault(REPLAY);
         SPREAD.rejectIf(experiment.get(SPREAD) && !hasTrace, "has no effect without --replay");
         SPEED.rejectIf(!experiment.isDefault(SPEED) && !hasTrace, "has no effect without --replay");

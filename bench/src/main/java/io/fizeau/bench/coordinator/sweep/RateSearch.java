@@ -98,6 +98,20 @@ final class RateSearch {
         if (nextRate().isPresent()) {
             return new RateBracket(sustainedRate, failedRate, RateBracket.SearchState.UNFINISHED);
         }
+        return finalBracket(sustainedRate, failedRate);
+    }
+
+    /** Returns the lowest rate that did not fail all its steps, or 0 if there is none. */
+    double lowestCandidate() {
+        return countsByRate.entrySet().stream()
+                .filter(entry -> !entry.getValue().allFailed())
+                .mapToDouble(Map.Entry::getKey)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Returns the result of a search that has ended with the given bounds. */
+    RateBracket finalBracket(final double sustainedRate, final double failedRate) {
         if (sustainedRate == 0) {
             return new RateBracket(sustainedRate, failedRate, RateBracket.SearchState.NONE_SUSTAINED);
         }
@@ -178,8 +192,12 @@ final class RateSearch {
     }
 
     private OptionalDouble measure(final double ratePerSecond) {
-        currentRate = BigDecimal.valueOf(ratePerSecond).round(RATE_ROUNDING).doubleValue();
+        currentRate = round(ratePerSecond);
         return OptionalDouble.of(currentRate);
+    }
+
+    static double round(final double ratePerSecond) {
+        return BigDecimal.valueOf(ratePerSecond).round(RATE_ROUNDING).doubleValue();
     }
 
     private double lowerBound() {
@@ -219,7 +237,7 @@ final class RateSearch {
         return counts == null ? 0 : counts.total();
     }
 
-    private boolean exceedsPrecision(final double lowRate, final double highRate) {
+    boolean exceedsPrecision(final double lowRate, final double highRate) {
         return highRate > lowRate * (1 + precision);
     }
 

@@ -6,6 +6,7 @@ import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.slo.SloLimit;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,12 +59,28 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         if (violation != null) {
             return new StepEvaluation(StepOutcome.FAIL, violation);
         }
-        final StepEvaluation sloEvaluation = checkLimits(metrics.response());
+        return checkLatency(List.of(metrics));
+    }
+
+    /** Returns the criterion for a fork whose response times are judged together with those of others. */
+    SustainedRateCriterion withoutLimits() {
+        return new SustainedRateCriterion(List.of(), isReliable, isOrdered);
+    }
+
+    /** Checks the SLOs on the merged response times of at least one fork. */
+    StepEvaluation checkLatency(final List<StepMetrics> forks) {
+        final List<LatencyDistribution> responses =
+                forks.stream().map(StepMetrics::response).toList();
+        final LatencyDistribution response = LatencyDistribution.merge(responses);
+        final StepEvaluation sloEvaluation = checkLimits(response, responses);
         if (sloEvaluation.outcome() == StepOutcome.PASS) {
             // Schedule lag is included in the response times, so it cannot invalidate a pass.
             return sloEvaluation;
         }
-        final StepEvaluation lagEvaluation = checkScheduleLag(metrics);
+        final StepEvaluation lagEvaluation = checkScheduleLag(
+                response,
+                LatencyDistribution.merge(
+                        forks.stream().map(StepMetrics::scheduleLag).toList()));
         return lagEvaluation.outcome() == StepOutcome.PASS ? sloEvaluation : lagEvaluation;
     }
 
@@ -90,13 +107,14 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         return (poissonTolerance + BOUNDARY_BURSTS * arrivals.burstSize()) / expectedCount;
     }
 
-    /** Checks the schedule lag, by the same rule that invalidates a row in {@code results}. */
-    private static StepEvaluation checkScheduleLag(final StepMetrics metrics) {
-        final LatencyDistribution response = metrics.response();
-        final LatencyDistribution scheduleLag = metrics.scheduleLag();
-        final double allowedNs = Math.max(
-                NEGLIGIBLE_SCHEDULE_LAG_NS,
-                MAX_SCHEDULE_LAG_FRACTION * response.percentileNs(response.isSupported(P99) ? P99 : 50));
+    /** Checks whether the schedule lag is a significant part of p99, and of each value that is beyond its limit. */
+    private StepEvaluation checkScheduleLag(final LatencyDistribution response, final LatencyDistribution scheduleLag) {
+        long responseNs = response.percentileNs(P99);
+        for (final SloLimit limit : limits) {
+            final long valueNs = response.percentileNs(limit.percentile());
+            responseNs = valueNs > limit.limitNs() ? Math.max(responseNs, valueNs) : responseNs;
+        }
+        final double allowedNs = Math.max(NEGLIGIBLE_SCHEDULE_LAG_NS, MAX_SCHEDULE_LAG_FRACTION * responseNs);
         if (scheduleLag.maxNs() <= allowedNs) {
             return new StepEvaluation(StepOutcome.PASS, "");
         }
@@ -113,10 +131,10 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
                         false);
     }
 
-    private StepEvaluation checkLimits(final LatencyDistribution response) {
+    private StepEvaluation checkLimits(final LatencyDistribution response, final List<LatencyDistribution> forks) {
         StepEvaluation evaluation = new StepEvaluation(StepOutcome.PASS, "");
         for (final SloLimit checkLimit : limits) {
-            final StepEvaluation limitEvaluation = checkLimit(response, checkLimit);
+            final StepEvaluation limitEvaluation = checkLimit(response, forks, checkLimit);
             if (limitEvaluation.outcome() == StepOutcome.FAIL) {
                 return limitEvaluation;
             }
@@ -125,7 +143,8 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         return evaluation;
     }
 
-    private static StepEvaluation checkLimit(final LatencyDistribution response, final SloLimit checkLimit) {
+    private static StepEvaluation checkLimit(
+            final LatencyDistribution response, final List<LatencyDistribution> forks, final SloLimit checkLimit) {
         // No percentile exceeds the maximum, regardless of the sample count.
         if (response.maxNs() <= checkLimit.limitNs()) {
             return new StepEvaluation(StepOutcome.PASS, "");
@@ -133,7 +152,7 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         if (checkLimit.isMax()) {
             return sloViolation("max", response.maxNs(), checkLimit);
         }
-        if (response.isSupported(checkLimit.percentile())) {
+        if (response.isSupported(checkLimit.percentile()) || isExceededDespiteFewEpisodes(forks, checkLimit)) {
             final long valueNs = response.percentileNs(checkLimit.percentile());
             return valueNs > checkLimit.limitNs()
                     ? sloViolation(checkLimit.name(), valueNs, checkLimit)
@@ -148,6 +167,18 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         return new StepEvaluation(
                 StepOutcome.INCONCLUSIVE,
                 checkLimit.name() + " is inconclusive: too few samples or independent episodes in the tail");
+    }
+
+    /** Returns whether a percentile with few episodes is clearly beyond its limit: without any one of the forks. */
+    private static boolean isExceededDespiteFewEpisodes(final List<LatencyDistribution> forks, final SloLimit limit) {
+        for (int omitted = 0; omitted < forks.size(); omitted++) {
+            final List<LatencyDistribution> others = new ArrayList<>(forks);
+            others.remove(omitted);
+            if (others.isEmpty() || LatencyDistribution.merge(others).percentileNs(limit.percentile()) <= limit.limitNs()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static StepEvaluation sloViolation(final String name, final long valueNs, final SloLimit checkLimit) {

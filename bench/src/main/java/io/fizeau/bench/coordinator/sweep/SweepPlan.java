@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.sweep;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ARRIVALS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
@@ -15,8 +16,10 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,7 @@ import java.util.Set;
  * @param precision the target relative width of the search interval.
  * @param rounds the number of forks per rate.
  * @param stepTime the measurement time of a fork, unless a percentile needs more samples.
+ * @param confirmationTime the measurement time of each fork that confirms a rate; zero without a limit on the tail.
  */
 public record SweepPlan(
         SuitePlan rows,
@@ -40,7 +44,11 @@ public record SweepPlan(
         String arrivals,
         double precision,
         int rounds,
-        Duration stepTime) {
+        Duration stepTime,
+        Duration confirmationTime) {
+    /** The number of forks that confirm a rate. */
+    public static final int CONFIRMATION_FORKS = Verdict.MIN_ROUNDS;
+
     /** The typical duration of a step's adaptive warm-up, for estimates. */
     private static final Duration WARM_UP_TIME = Duration.ofSeconds(7);
 
@@ -57,6 +65,11 @@ public record SweepPlan(
                 .orElseThrow();
         final boolean followsLink =
                 experiment.isDefault(SWEEP_TIME) && linkTime.compareTo(experiment.get(SWEEP_TIME)) > 0;
+        final Duration stepTime = followsLink ? linkTime : experiment.get(SWEEP_TIME);
+        final Duration confirmationTime = experiment.get(SWEEP_SLO).stream().anyMatch(SloLimit::isTail)
+                ? Collections.max(
+                        List.of(stepTime, experiment.get(SWEEP_DURATION).dividedBy(CONFIRMATION_FORKS)))
+                : Duration.ZERO;
         return new SweepPlan(
                 rows,
                 experiment.get(SWEEP_SLO),
@@ -64,7 +77,8 @@ public record SweepPlan(
                 experiment.get(SWEEP_ARRIVALS),
                 experiment.get(SWEEP_PRECISION),
                 experiment.get(SWEEP_ROUNDS),
-                followsLink ? linkTime : experiment.get(SWEEP_TIME));
+                stepTime,
+                confirmationTime);
     }
 
     /** Returns the unfinished rows in the order of their steps in a zero-based round. */
@@ -81,13 +95,21 @@ public record SweepPlan(
 
     /** Creates the rate search for one row. */
     RateSearch newSearch() {
-        return new RateSearch(initialRatePerSecond, SuitePlanner.maxRatePerSecond(stepTime), precision, rounds);
+        final Duration maxTime = Collections.max(List.of(stepTime, confirmationTime));
+        return new RateSearch(initialRatePerSecond, SuitePlanner.maxRatePerSecond(maxTime), precision, rounds);
     }
 
     /** Returns an a-priori estimate of the sweep's duration. */
     public Duration estimatedDuration() {
         return stepDuration(stepTime)
-                .multipliedBy((long) newSearch().remainingSteps() * rows.rows().size());
+                .multipliedBy(newSearch().remainingSteps())
+                .plus(stepDuration(confirmationTime).multipliedBy(isConfirmed() ? CONFIRMATION_FORKS : 0))
+                .multipliedBy(rows.rows().size());
+    }
+
+    /** Returns whether longer forks confirm the result of each search. */
+    public boolean isConfirmed() {
+        return !confirmationTime.isZero();
     }
 
     static Duration stepDuration(final Duration measurementTime) {

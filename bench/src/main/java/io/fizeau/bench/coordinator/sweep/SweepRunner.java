@@ -1,5 +1,10 @@
 package io.fizeau.bench.coordinator.sweep;
 
+import static io.fizeau.results.table.SweepTable.CONFIRMATION_NOTE;
+import static io.fizeau.results.table.SweepTable.OUTCOME_NOTE;
+import static io.fizeau.results.table.SweepTable.REASON_NOTE;
+
+import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.Params;
@@ -27,11 +32,13 @@ import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import org.openjdk.jmh.results.RunResult;
@@ -44,9 +51,6 @@ import org.openjdk.jmh.results.RunResult;
 public final class SweepRunner {
     /** A step cannot show that a rate is sustained if it offered less than this fraction of it. */
     private static final double MIN_OFFERED_FRACTION = 0.9;
-
-    /** The key of the fork note that holds the step's outcome. */
-    private static final String VERDICT_NOTE = "sweep";
 
     private final SweepPlan plan;
     private final Testbed testbed;
@@ -137,27 +141,20 @@ public final class SweepRunner {
         final long startNs = System.nanoTime();
         final ForkOutcome outcome =
                 excuseLoadShedding(testbed.runStep(folder, row, duration, recorder.forkCount(), round));
-        elapsedNs += System.nanoTime() - startNs;
-        stepCount++;
+        if (!rowSweep.isConfirming()) {
+            elapsedNs += System.nanoTime() - startNs;
+            stepCount++;
+        }
         if (shutdown.isRequested() && !outcome.isOk()) {
             recorder.add(row, round, position, outcome.asInterrupted());
             return;
         }
         final StepEvaluation evaluation = evaluate(rowSweep, outcome, rate, duration);
-        final boolean isExtended =
-                evaluation.outcome() == StepOutcome.INCONCLUSIVE && rowSweep.tryExtend(rate, duration);
-        if (!isExtended) {
-            rowSweep.onOutcome(rate, evaluation);
-        }
-        final String verdict = isExtended ? "extended" : evaluation.outcome().label();
+        final StepReport report =
+                rowSweep.isConfirming() ? rowSweep.onConfirmingFork(rate, evaluation) : rowSweep.onStep(rate, evaluation);
         recorder.onSweep(toManifestEntry());
-        recorder.add(
-                row,
-                round,
-                position,
-                outcome.withNotes(Map.of(VERDICT_NOTE, verdict, VERDICT_NOTE + "Reason", evaluation.reason())));
-        progress.onMessage(
-                title + formatOutcome(outcome, evaluation, isExtended ? rowSweep.durationAt(rate) : Duration.ZERO));
+        recorder.add(row, round, position, outcome.withNotes(report.notes()));
+        progress.onMessage(title + report.text());
     }
 
     /** A sweep overloads the server on purpose, so failed requests fail only their rate. */
@@ -187,34 +184,16 @@ public final class SweepRunner {
         }
     }
 
-    private static String formatOutcome(
-            final ForkOutcome outcome, final StepEvaluation evaluation, final Duration extendedDuration) {
-        final StringBuilder text = new StringBuilder(evaluation.outcome().label());
-        if (!evaluation.reason().isEmpty()) {
-            text.append(": ").append(evaluation.reason());
-        }
-        if (!extendedDuration.isZero()) {
-            text.append("; repeating for ").append(NumberFormats.duration((double) extendedDuration.toNanos()));
-        }
-        final RunResult result = outcome.result();
-        if (result != null && evaluation.outcome() == StepOutcome.PASS) {
-            final StepMetrics metrics = StepMetrics.of(result);
-            text.append(", p50 ")
-                    .append(NumberFormats.duration((double) metrics.response().percentileNs(50)));
-            if (metrics.response().isSupported(99)) {
-                text.append(", p99 ").append(NumberFormats.duration((double)
-                        metrics.response().percentileNs(99)));
-            }
-        }
-        return text.toString();
-    }
-
     private Duration estimateRemainingTime() {
         final int remainingSteps =
                 rowSweeps.values().stream().mapToInt(RowSweep::remainingSteps).sum();
         final Duration step =
                 stepCount == 0 ? SweepPlan.stepDuration(plan.stepTime()) : Duration.ofNanos(elapsedNs / stepCount);
-        return step.multipliedBy(remainingSteps);
+        final int confirmingForks = rowSweeps.values().stream()
+                .mapToInt(RowSweep::remainingConfirmingForks)
+                .sum();
+        return step.multipliedBy(remainingSteps)
+                .plus(SweepPlan.stepDuration(plan.confirmationTime()).multipliedBy(confirmingForks));
     }
 
     private SweepEntry toManifestEntry() {
@@ -237,7 +216,10 @@ public final class SweepRunner {
                 transport.guarantees().has(Guarantee.ORDERED));
     }
 
-    /** The sweep state of one row: its rate search and its step durations. Not thread-safe. */
+    /** The notes of a fork, and its line of progress. */
+    private record StepReport(Map<String, String> notes, String text) {}
+
+    /** The sweep state of one row: its rate search, the confirmation, and its step durations. Not thread-safe. */
     private static final class RowSweep {
         private static final String RATE = "rate";
 
@@ -259,6 +241,9 @@ public final class SweepRunner {
         private final RateSearch search;
         private final Map<Double, Duration> extendedDurations = new HashMap<>();
         private final Map<Double, StepEvaluation> failuresByRate = new HashMap<>();
+        private final Map<Double, List<StepMetrics>> forksByRate = new HashMap<>();
+        private Optional<RateConfirmation> confirmation = Optional.empty(); // written by onStep
+        private int confirmingForkCount; // at the current rate; written by onConfirmingFork
 
         RowSweep(final PlannedRow baseRow, final SweepPlan plan, final SustainedRateCriterion criterion) {
             this.baseRow = baseRow;
@@ -269,7 +254,15 @@ public final class SweepRunner {
 
         /** Returns the next rate to offer, or empty if the search has finished. */
         OptionalDouble nextRate() {
-            return search.nextRate();
+            return confirmation.map(RateConfirmation::nextRate).orElseGet(search::nextRate);
+        }
+
+        boolean isConfirming() {
+            return confirmation.isPresent();
+        }
+
+        int remainingConfirmingForks() {
+            return plan.isConfirmed() && nextRate().isPresent() ? SweepPlan.CONFIRMATION_FORKS - confirmingForkCount : 0;
         }
 
         int remainingSteps() {
@@ -300,9 +293,8 @@ public final class SweepRunner {
         Duration durationAt(final double ratePerSecond) {
             final long traceMs = (long)
                     Math.ceil(1_000 * ReplayTrace.rowCountOf(baseRow.params()).orElse(0) / ratePerSecond);
-            return Duration.ofMillis(Math.max(
-                    durationForPercentilesAt(ratePerSecond).toMillis(),
-                    Math.min(traceMs, ExperimentKeys.MAX_STEP_TIME.toMillis())));
+            final Duration time = isConfirming() ? plan.confirmationTime() : durationForPercentilesAt(ratePerSecond);
+            return Duration.ofMillis(Math.max(time.toMillis(), Math.min(traceMs, ExperimentKeys.MAX_STEP_TIME.toMillis())));
         }
 
         /** Returns the step duration that gives the percentiles enough tail samples. */
@@ -327,8 +319,11 @@ public final class SweepRunner {
                     ReplayTrace.rowCountOf(baseRow.params()).isPresent()
                             ? StepMetrics.scheduledPerSecond(result)
                             : ratePerSecond;
-            final StepEvaluation evaluation = criterion.evaluate(
-                    StepMetrics.of(result),
+            final StepMetrics metrics = StepMetrics.of(result);
+            forksAt(ratePerSecond).add(metrics);
+            final SustainedRateCriterion forkCriterion = isConfirming() ? criterion.withoutLimits() : criterion;
+            final StepEvaluation evaluation = forkCriterion.evaluate(
+                    metrics,
                     Arrivals.parse(plan.arrivals(), offeredPerSecond, 0),
                     duration.toNanos() / NS_PER_SECOND);
             if (evaluation.outcome() == StepOutcome.FAIL
@@ -346,7 +341,7 @@ public final class SweepRunner {
          * Lengthens the next step of a rate after an inconclusive step, if a longer step can collect enough samples.
          * Returns true in that case, and the inconclusive step is then not counted.
          */
-        boolean tryExtend(final double ratePerSecond, final Duration duration) {
+        private boolean tryExtend(final double ratePerSecond, final Duration duration) {
             final boolean canExtend = duration.compareTo(ExperimentKeys.MAX_STEP_TIME) < 0
                     && requiredMessages() <= ratePerSecond * ExperimentKeys.MAX_STEP_TIME.toSeconds();
             if (canExtend) {
@@ -360,19 +355,83 @@ public final class SweepRunner {
             return canExtend;
         }
 
-        void onOutcome(final double ratePerSecond, final StepEvaluation evaluation) {
+        StepReport onStep(final double ratePerSecond, final StepEvaluation evaluation) {
+            final String text = describe(ratePerSecond, evaluation);
+            if (evaluation.outcome() == StepOutcome.INCONCLUSIVE && tryExtend(ratePerSecond, durationAt(ratePerSecond))) {
+                final double extendedNs = (double) durationAt(ratePerSecond).toNanos();
+                return new StepReport(
+                        Map.of(OUTCOME_NOTE, "extended", REASON_NOTE, evaluation.reason()),
+                        text + "; repeating for " + NumberFormats.duration(extendedNs));
+            }
             search.onOutcome(ratePerSecond, evaluation.outcome());
             if (evaluation.isSaturated()) {
                 search.onSaturated(ratePerSecond);
             }
+            recordFailure(ratePerSecond, evaluation);
+            if (plan.isConfirmed() && search.nextRate().isEmpty()) {
+                confirmation = Optional.of(new RateConfirmation(search, plan.precision()));
+            }
+            return new StepReport(
+                    Map.of(OUTCOME_NOTE, evaluation.outcome().label(), REASON_NOTE, evaluation.reason()), text);
+        }
+
+        /** Decides a confirmation after its last fork, or after one that did not sustain the rate. */
+        StepReport onConfirmingFork(final double ratePerSecond, final StepEvaluation forkEvaluation) {
+            final int forkCount = ++confirmingForkCount;
+            final String text = "confirmation " + forkCount + '/' + SweepPlan.CONFIRMATION_FORKS;
+            final boolean isSustained = forkEvaluation.outcome() == StepOutcome.PASS;
+            if (isSustained && forkCount < SweepPlan.CONFIRMATION_FORKS) {
+                return new StepReport(Map.of(OUTCOME_NOTE, "confirming"), text);
+            }
+            final StepEvaluation evaluation = isSustained ? checkMergedLatency(forksAt(ratePerSecond)) : forkEvaluation;
+            confirmingForkCount = 0;
+            confirmation.orElseThrow().onOutcome(evaluation.outcome());
+            recordFailure(ratePerSecond, evaluation);
+            return new StepReport(
+                    Map.of(
+                            OUTCOME_NOTE, evaluation.outcome().label(),
+                            REASON_NOTE, evaluation.reason(),
+                            CONFIRMATION_NOTE, Integer.toString(forkCount)),
+                    text + ": " + describe(ratePerSecond, evaluation));
+        }
+
+        /**
+         * Judges the confirming forks alone, because the search has selected its steps for passing. A pass must also hold for
+         * all forks of the rate, whose percentiles the table prints.
+         */
+        private StepEvaluation checkMergedLatency(final List<StepMetrics> forks) {
+            final StepEvaluation evaluation =
+                    criterion.checkLatency(forks.subList(forks.size() - SweepPlan.CONFIRMATION_FORKS, forks.size()));
+            return evaluation.outcome() == StepOutcome.PASS ? criterion.checkLatency(forks) : evaluation;
+        }
+
+        private void recordFailure(final double ratePerSecond, final StepEvaluation evaluation) {
             if (evaluation.outcome() == StepOutcome.FAIL) {
                 failuresByRate.put(ratePerSecond, evaluation);
             }
         }
 
+        private List<StepMetrics> forksAt(final double ratePerSecond) {
+            return forksByRate.computeIfAbsent(ratePerSecond, any -> new ArrayList<>());
+        }
+
+        /** Returns the outcome with its reason or, for a pass, with the latency of the rate's forks so far. */
+        private String describe(final double ratePerSecond, final StepEvaluation evaluation) {
+            final String label = evaluation.outcome().label();
+            if (evaluation.outcome() != StepOutcome.PASS) {
+                return label + ": " + evaluation.reason();
+            }
+            final LatencyDistribution response = LatencyDistribution.merge(
+                    forksAt(ratePerSecond).stream().map(StepMetrics::response).toList());
+            return label + ", p50 " + NumberFormats.duration((double) response.percentileNs(50))
+                    + (response.isSupported(99)
+                            ? ", p99 " + NumberFormats.duration((double) response.percentileNs(99))
+                            : "");
+        }
+
         /** Returns the current result for the manifest. */
         BracketEntry result() {
-            final RateBracket bracket = search.bracket();
+            final RateBracket bracket = confirmation.map(RateConfirmation::bracket).orElseGet(search::bracket);
             final Map<String, String> params = new LinkedHashMap<>(baseRow.params());
             params.remove(RATE);
             final double failedRate = bracket.failedPerSecond();

@@ -243,6 +243,9 @@ class OptionEffectIT {
                         "" + key.equals("streams")));
             }
         }
+        if (key.equals("duration") && command.equals("sweep")) {
+            options.put("slo", VALUES.get("slo"));
+        }
         if (key.equals("impair")) {
             options.put("transports", "udp");
         }

@@ -24,7 +24,7 @@ class SweepCommandIT {
 
     @Test
     void shouldReportNoSustainedRateForUnreachableSlo() throws IOException, InterruptedException {
-        try (FizeauProcess fizeau = sweep("--slo", "max=1ns", "--rounds", "1", "--redact")) {
+        try (FizeauProcess fizeau = sweep("--slo", "max=1ns", "--duration", "4s", "--rounds", "1", "--redact")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(1);
 
             JsonNode manifest = json("manifest.json");
@@ -35,7 +35,7 @@ class SweepCommandIT {
             // Those can have too few messages to tell whether the load generator was late.
             JsonNode forks = manifest.get("forks");
             List<String> outcomes = forks.findValuesAsText("sweep");
-            assertThat(outcomes).startsWith("fail").isSubsetOf("fail", "inconclusive", "extended");
+            assertThat(outcomes).startsWith("fail").isSubsetOf("fail", "inconclusive", "extended", "confirming");
             JsonNode fork = forks.get(0);
             assertThat(fork.get("params").get("rate").asText()).isEqualTo("2000");
             assertThat(runFolder().resolve(fork.get("file").asText())).exists();

@@ -7,6 +7,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -141,6 +142,27 @@ class PipelineIT {
 
         assertThat(run(experiment, ExitStatus.OK)).contains("28.28k/s was sustained by all forks, 33.63k/s failed");
         assertRepeatable(Experiment.ofSweep());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "p50=5ms | 0 | 0 | 28.28k/s was sustained by all forks",
+                "p99=5ms | 30000 | 0 | 28.28k/s was confirmed by longer forks, 33.63k/s failed in all",
+                "p99=5ms | 25000 | 0 | 23.97k/s was confirmed by longer forks, 28.28k/s failed its confirmation",
+                "p99=5ms | 0 | 1 | none: 10k/s failed its confirmation (p99 325 ms, limit p99=5ms)"
+            })
+    void shouldConfirmATailLimitWithLongerForks(String slo, double pausingRate, int status, String expected) {
+        forks.pausingRatePerSecond = pausingRate;
+        Experiment experiment = Experiment.ofSweep()
+                .with(TRANSPORTS, List.of("tcp-nio"))
+                .with(SWEEP_FROM, "10k")
+                .with(SWEEP_PRECISION, 0.2)
+                .with(SWEEP_ROUNDS, 1)
+                .withText(SWEEP_SLO, List.of(slo));
+
+        assertThat(run(experiment, status)).containsIgnoringWhitespaces(expected);
     }
 
     private void assertRepeatable(Experiment blank) {

@@ -147,6 +147,34 @@ class RateSearchTest {
         assertThat((double) steps / TRIALS).isLessThan(32);
     }
 
+    @ParameterizedTest
+    @CsvSource({"100000, 1", "96000, 2", "30000, 10", "0, 5"})
+    void shouldConfirmOnlyARateThatLongForksSustain(double limit, int maxConfirmations) {
+        RateSearch search = search();
+        run(search, rate -> outcomeAt(100_000, rate), new ArrayList<>());
+        RateConfirmation confirmation = new RateConfirmation(search, PRECISION);
+        for (int i = 0; i < maxConfirmations; i++) {
+            confirmation.nextRate().ifPresent(rate -> confirmation.onOutcome(outcomeAt(limit, rate)));
+        }
+
+        RateBracket bracket = confirmation.bracket();
+        assertThat(bracket.state())
+                .isEqualTo(limit > 0 ? RateBracket.SearchState.FOUND : RateBracket.SearchState.NONE_SUSTAINED);
+        assertThat(limit).isBetween(bracket.sustainedPerSecond(), bracket.failedPerSecond());
+    }
+
+    @Test
+    void shouldLetAConfirmationDecideIfAllStepsWereInconclusive() {
+        RateSearch search = search();
+        run(search, rate -> rate < 10_000 ? StepOutcome.INCONCLUSIVE : StepOutcome.FAIL, new ArrayList<>());
+        RateConfirmation confirmation = new RateConfirmation(search, PRECISION);
+
+        confirmation.onOutcome(StepOutcome.FAIL);
+
+        assertThat(confirmation.bracket())
+                .isEqualTo(new RateBracket(0, INITIAL_RATE, RateBracket.SearchState.NONE_SUSTAINED));
+    }
+
     private static RateSearch search() {
         return new RateSearch(INITIAL_RATE, MAX_RATE, PRECISION, REPEATS);
     }

@@ -7,7 +7,10 @@ import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.results.slo.SloLimit;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SustainedRateCriterionTest {
     private static final Arrivals TEN_K = Arrivals.parse("constant", 10_000, 0);
@@ -142,6 +145,20 @@ class SustainedRateCriterionTest {
         assertThat(withSlo("p99=10us").evaluate(metrics, TEN_K, 1).reason())
                 .as("the median is over the limit already")
                 .startsWith("p50 ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, p99=5ms, PASS", "1, p99=5ms, INCONCLUSIVE", "4, p99=5ms, FAIL", "4, p99=1s, PASS", "1, max=5ms, FAIL"})
+    void shouldJudgeRarePausesOnTheMergedForksWithoutBlamingTheGenerator(int pauses, String slo, StepOutcome expected) {
+        List<StepMetrics> forks = IntStream.range(0, 4)
+                .mapToObj(fork -> tail(20_000, 400_000_000, fork < pauses ? 500 : 0, 1))
+                .map(response -> metrics(10_000, 10_000, 0, response, scheduleLag(15_000)))
+                .toList();
+
+        StepEvaluation evaluation = withSlo(slo).checkLatency(forks);
+
+        assertThat(evaluation.outcome()).isEqualTo(expected);
+        assertThat(evaluation.isGeneratorLimited()).isFalse();
     }
 
     private static SustainedRateCriterion withSlo(String slo) {
