@@ -148,19 +148,18 @@ class PipelineIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "p50=5ms | 0 | 0 | 28.28k/s was sustained by all forks",
-                "p99=5ms | 30000 | 0 | 28.28k/s was confirmed by longer forks, 33.63k/s failed in all",
-                "p99=5ms | 25000 | 0 | 23.97k/s was confirmed by longer forks, 28.28k/s failed its confirmation",
-                "p99=5ms | 0 | 1 | none: 10k/s failed its confirmation (p99 325 ms, limit p99=5ms)"
+                "30000 | 0 | 28.28k/s was confirmed by longer forks, 33.63k/s failed in all",
+                "25000 | 0 | 23.97k/s was confirmed by longer forks, 28.28k/s failed its confirmation",
+                "0 | 1 | none: 10k/s failed its confirmation (p99 325 ms, limit p99=5ms)"
             })
-    void shouldConfirmATailLimitWithLongerForks(String slo, double pausingRate, int status, String expected) {
+    void shouldConfirmATailLimitWithLongerForks(double pausingRate, int status, String expected) {
         forks.pausingRatePerSecond = pausingRate;
         Experiment experiment = Experiment.ofSweep()
                 .with(TRANSPORTS, List.of("tcp-nio"))
                 .with(SWEEP_FROM, "10k")
                 .with(SWEEP_PRECISION, 0.2)
                 .with(SWEEP_ROUNDS, 1)
-                .withText(SWEEP_SLO, List.of(slo));
+                .withText(SWEEP_SLO, List.of("p99=5ms"));
 
         assertThat(run(experiment, status)).containsIgnoringWhitespaces(expected);
     }

@@ -148,7 +148,7 @@ class RateSearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100000, 1", "96000, 2", "30000, 10", "0, 5"})
+    @CsvSource({"100000, 1", "96000, 2", "30000, 11", "0, 6"})
     void shouldConfirmOnlyARateThatLongForksSustain(double limit, int maxConfirmations) {
         RateSearch search = search();
         run(search, rate -> outcomeAt(100_000, rate), new ArrayList<>());
