@@ -16,6 +16,7 @@ class JvmCommandTest {
                 "-XX:StartFlightRecording=settings=none,filename=/tmp/samples.jfr",
                 "-Dfizeau.notes=/tmp/notes.json",
                 "-Dfizeau.warmUpLimitMs=100",
+                "-Dfizeau.windowOffsetMs=625",
                 "-XX:SharedArchiveFile=/tmp/classes.jsa",
                 "-Dfizeau.link=/tmp/link",
                 "-Xlog:safepoint=info:file=/tmp/safepoints",
