@@ -1,5 +1,6 @@
 package io.fizeau.results.slo;
 
+import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.suite.Metric;
@@ -44,7 +45,7 @@ public record SloLimit(String name, double percentile, long limitNs, String text
 
     /** Returns whether rare pauses can determine the limited value. */
     public boolean isTail() {
-        return percentile >= 90;
+        return percentile >= MergedPercentile.MIN_PERCENT;
     }
 
     /** Returns whether the limit applies to the maximum latency. */

@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.sweep;
 
+import io.fizeau.results.metric.MergedPercentile;
+import io.fizeau.results.run.Samples;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.ArrivalPattern;
 import io.fizeau.bench.fork.load.Arrivals;
@@ -169,16 +171,10 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
                 checkLimit.name() + " is inconclusive: too few samples or independent episodes in the tail");
     }
 
-    /** Returns whether a percentile with few episodes is clearly beyond its limit: without any one of the forks. */
+    /** Returns whether the whole confidence interval of a percentile is beyond its limit. A single fork has none. */
     private static boolean isExceededDespiteFewEpisodes(final List<LatencyDistribution> forks, final SloLimit limit) {
-        for (int omitted = 0; omitted < forks.size(); omitted++) {
-            final List<LatencyDistribution> others = new ArrayList<>(forks);
-            others.remove(omitted);
-            if (others.isEmpty() || LatencyDistribution.merge(others).percentileNs(limit.percentile()) <= limit.limitNs()) {
-                return false;
-            }
-        }
-        return true;
+        final List<Samples> clusters = forks.stream().map(fork -> Samples.of(fork.histogram())).toList();
+        return MergedPercentile.of(clusters, limit.percentile()).lowNs() > limit.limitNs();
     }
 
     private static StepEvaluation sloViolation(final String name, final long valueNs, final SloLimit checkLimit) {
