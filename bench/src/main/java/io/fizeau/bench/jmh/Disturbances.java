@@ -1,7 +1,8 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.bench.common.host.GcPauseLog;
 import io.fizeau.bench.common.latency.Disturbance;
+import io.fizeau.bench.common.stall.SafepointLog;
+import io.fizeau.bench.common.stall.Safepoints;
 import io.fizeau.results.run.DisturbanceKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +13,6 @@ public final class Disturbances {
     private static volatile boolean isEnabled;
 
     private Disturbances() {}
-
-    /** Returns whether this fork writes a timeline. */
-    public static boolean isEnabled() {
-        return isEnabled;
-    }
 
     /**
      * Adds disturbances to the current iteration. Call it before the iteration's metrics are published.
@@ -29,10 +25,12 @@ public final class Disturbances {
         }
     }
 
-    /** Returns and clears the disturbances, including this JVM's GC pauses. The first call enables the collection. */
+    /** Returns and clears the disturbances, including this JVM's unread pauses. The first call enables the collection. */
     static synchronized List<Disturbance> drain() {
         isEnabled = true;
-        add(DisturbanceKind.CLIENT_GC, GcPauseLog.drain());
+        final Safepoints pauses = SafepointLog.drain();
+        add(DisturbanceKind.CLIENT_GC, pauses.gc().intervalsNs());
+        add(DisturbanceKind.CLIENT_SAFEPOINT, pauses.other().intervalsNs());
         final List<Disturbance> disturbances = List.copyOf(PENDING);
         PENDING.clear();
         return disturbances;

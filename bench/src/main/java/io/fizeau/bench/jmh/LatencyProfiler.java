@@ -31,7 +31,7 @@ import org.openjdk.jmh.runner.IterationType;
  *
  * <p>{@code -prof io.fizeau.bench.jmh.LatencyProfiler:hlog=DIR;prefix=TEXT} also writes each fork's histogram logs. The
  * default prefix is the benchmark name and the fork's PID. Several prefixes, separated by commas, each get an equal part of the
- * measurement iterations. The timeline has GC pauses only with {@link io.fizeau.bench.common.host.GcPauseLog#jvmOption}.
+ * measurement iterations. The timeline has GC pauses only with {@link io.fizeau.bench.common.stall.SafepointLog#jvmOption}.
  */
 public final class LatencyProfiler implements InternalProfiler {
     private static final String HLOG_OPTION = "hlog=";

@@ -34,7 +34,9 @@ final class Timelines {
         final Map<Long, List<LatencyBin>> latenciesByStart =
                 latencies.stream().collect(Collectors.groupingBy(bin -> bin.startNs() & -widthNs));
         final Map<Long, Map<DisturbanceKind, Long>> disturbancesByStart = disturbances.stream()
-                .filter(disturbance -> disturbance.startNs() >= firstNs && disturbance.startNs() < endNs)
+                .filter(disturbance -> disturbance.endNs() > firstNs && disturbance.startNs() < endNs)
+                .map(disturbance -> new Disturbance(
+                        disturbance.kind(), Math.max(firstNs, disturbance.startNs()), disturbance.endNs()))
                 .collect(Collectors.groupingBy(
                         disturbance -> disturbance.startNs() & -widthNs,
                         Collectors.toMap(Disturbance::kind, Disturbance::durationNs, Math::max)));

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.host.HeapWarmUp;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.profile.ProcessProfile;
+import io.fizeau.bench.common.stall.Safepoints;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.PeerMonitor;
 import io.fizeau.core.address.Address;
@@ -70,12 +71,9 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
         return Optional.empty();
     }
 
-    /**
-     * Returns the GC pauses of the server process since the previous call, as pairs of start and end on its
-     * {@link System#nanoTime()} clock. The result is empty if there is no separate process. May block.
-     */
-    default long[] drainGcPauses() {
-        return new long[0];
+    /** Returns the pauses of the server process since the previous call; none without a separate process. May block. */
+    default Safepoints drainSafepoints() {
+        return Safepoints.NONE;
     }
 
     /** Returns the JVM version and flags of the server process, or an empty map if there is no separate process. */

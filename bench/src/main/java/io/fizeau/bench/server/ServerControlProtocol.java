@@ -1,12 +1,12 @@
 package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.host.ChildProcessCpu;
-import io.fizeau.bench.common.host.GcPauseLog;
 import io.fizeau.bench.common.host.HeapWarmUp;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.profile.ProcessProfiler;
+import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.error.TransportException;
@@ -24,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 
 /**
  * The server side of the control protocol between a benchmark and its server process. Responses are lines on standard
@@ -45,7 +43,7 @@ public final class ServerControlProtocol {
     static final String MANIFEST = "manifest";
     static final String COUNTERS = "counters";
     static final String STALLS = "stalls";
-    static final String GC_PAUSES = "gc-pauses";
+    static final String SAFEPOINTS = "safepoints";
     static final String CHILD_CPU = "child-cpu";
     static final String NOTES = "notes";
     static final String POLL_MODE = "poll-mode=";
@@ -119,8 +117,7 @@ public final class ServerControlProtocol {
             }
             case WARM_UP_HEAP -> Boolean.toString(heap.step());
             case STALLS -> server.drainStalls().map(StallLog::encode).orElse("");
-            case GC_PAUSES ->
-                LongStream.of(GcPauseLog.drain()).mapToObj(Long::toString).collect(Collectors.joining(" "));
+            case SAFEPOINTS -> SafepointLog.drain().encode();
             case MEMORY -> format(ProcessMemory.afterCollection());
             case PROFILE_RESUME, PROFILE_PAUSE -> {
                 profiler.ifPresent(command.equals(PROFILE_RESUME) ? ProcessProfiler::resume : ProcessProfiler::pause);

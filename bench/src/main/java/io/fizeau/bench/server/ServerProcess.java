@@ -5,6 +5,7 @@ import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.stall.Safepoints;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.address.Address;
@@ -29,7 +30,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,11 +197,8 @@ public final class ServerProcess implements BenchmarkServer {
     }
 
     @Override
-    public synchronized long[] drainGcPauses() {
-        return request(ServerControlProtocol.GC_PAUSES).filter(line -> !line.isEmpty()).stream()
-                .flatMap(line -> Stream.of(line.split(" ", -1)))
-                .mapToLong(Long::parseLong)
-                .toArray();
+    public synchronized Safepoints drainSafepoints() {
+        return request(ServerControlProtocol.SAFEPOINTS).map(Safepoints::decode).orElse(Safepoints.NONE);
     }
 
     @Override

@@ -2,12 +2,16 @@ package io.fizeau.results.run;
 
 /** The events that a fork's timeline records next to its latencies. */
 public enum DisturbanceKind {
-    /** The client's or the server's measuring thread was runnable but had no CPU. */
+    /** The client's or the server's measuring thread was runnable but had no CPU, outside the pauses of both JVMs. */
     HOST_STALL("hostStallNs", "host stall"),
     /** A stop-the-world pause of the client's garbage collector. */
     CLIENT_GC("clientGcNs", "client GC pause"),
     /** A stop-the-world pause of the garbage collector of a server process on the client's host. */
     SERVER_GC("serverGcNs", "server GC pause"),
+    /** Any other safepoint of the client's JVM. */
+    CLIENT_SAFEPOINT("clientSafepointNs", "client safepoint"),
+    /** Any other safepoint of that server process. */
+    SERVER_SAFEPOINT("serverSafepointNs", "server safepoint"),
     /** A link blackout or a cluster fault that the benchmark injected. */
     FAULT("faultNs", "injected fault");
 

@@ -5,12 +5,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -25,6 +28,7 @@ public final class RecordedLatencies {
     /** The estimated heap size of a {@link RunFile}, excluding its names. */
     private static final long HANDLE_BYTES = 128;
 
+    private static final long BOXED_BYTES = 32;
     private static final long CSV_HEAP_PER_BYTE = 12;
     private static final int MAX_CSV_LINES = 1 << 18;
 
@@ -34,6 +38,7 @@ public final class RecordedLatencies {
     private final String benchmark;
     private final int intervalCount;
     private final Map<String, Samples> cache = new ConcurrentHashMap<>();
+    private final Map<DisturbanceKind, List<Long>> disturbancesNs = new EnumMap<>(DisturbanceKind.class);
 
     private RecordedLatencies(
             final Map<String, RunFile> logs,
@@ -115,12 +120,29 @@ public final class RecordedLatencies {
      * @throws CorruptLogException if the file is missing or unusable.
      */
     public List<TimelineBin> timeline() throws CorruptLogException {
-        final List<TimelineBin> bins = new ArrayList<>();
-        for (final String line : csvLines(timelineFile, TimelineBin.CSV_HEADER)) {
-            bins.add(TimelineBin.parse(line));
+        return TimelineBin.parse(csvLines(timelineFile));
+    }
+
+    /** Returns the duration of the longest disturbance of a kind in each bin that has one; none without a usable timeline. */
+    public synchronized List<Long> disturbancesNs(final DisturbanceKind kind) {
+        if (disturbancesNs.isEmpty()) {
+            Stream.of(DisturbanceKind.values()).forEach(each -> disturbancesNs.put(each, new ArrayList<>()));
+            try {
+                final List<String> lines = csvLines(timelineFile);
+                final RunMemoryBudget budget = timelineFile.orElseThrow().budget();
+                // Only the durations are retained.
+                budget.release(CSV_HEAP_PER_BYTE * lines.stream().mapToLong(String::length).sum());
+                for (final TimelineBin bin : TimelineBin.parse(lines)) {
+                    budget.reserve(BOXED_BYTES * bin.disturbancesNs().size());
+                    bin.disturbancesNs()
+                            .forEach((each, durationNs) ->
+                                    Objects.requireNonNull(disturbancesNs.get(each)).add(durationNs));
+                }
+            } catch (final CorruptLogException ignored) {
+                return List.of(); // the report prints the error
+            }
         }
-        bins.sort(Comparator.comparingLong(TimelineBin::startEpochUs));
-        return bins;
+        return List.copyOf(disturbancesNs.getOrDefault(kind, List.of()));
     }
 
     /** Returns whether the fork recorded the packets and responses around a loss. */
@@ -135,15 +157,18 @@ public final class RecordedLatencies {
      */
     public List<SequenceEvent> sequence() throws CorruptLogException {
         final List<SequenceEvent> events = new ArrayList<>();
-        for (final String line : csvLines(sequenceFile, SequenceEvent.CSV_HEADER)) {
+        final List<String> lines = csvLines(sequenceFile);
+        if (!lines.get(0).equals(SequenceEvent.CSV_HEADER)) {
+            throw new CorruptLogException("has an unknown header");
+        }
+        for (final String line : lines.subList(1, lines.size())) {
             events.add(SequenceEvent.parse(line));
         }
         events.sort(Comparator.comparingLong(SequenceEvent::timeUs));
         return events;
     }
 
-    private static List<String> csvLines(final Optional<RunFile> csvFile, final String header)
-            throws CorruptLogException {
+    private static List<String> csvLines(final Optional<RunFile> csvFile) throws CorruptLogException {
         final RunFile file = csvFile.orElseThrow(() -> new CorruptLogException("does not exist"));
         try {
             final byte[] bytes = file.readAllBytes();
@@ -152,10 +177,10 @@ public final class RecordedLatencies {
                     .lines()
                     .limit(MAX_CSV_LINES)
                     .toList();
-            if (lines.isEmpty() || !lines.get(0).equals(header)) {
+            if (lines.isEmpty()) {
                 throw new CorruptLogException("has an unknown header");
             }
-            return lines.subList(1, lines.size());
+            return lines;
         } catch (final IOException e) {
             throw new CorruptLogException("cannot be read", e);
         }

@@ -1,5 +1,7 @@
 package io.fizeau.results.run;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +29,16 @@ public record TimelineBin(
     /** The end of a timeline's file name. */
     public static final String FILE_SUFFIX = "timeline.csv";
 
+    private static final String LATENCY_COLUMNS = "startEpochUs,widthUs,count,meanNs,maxNs,";
+
     /** The first line of a timeline file. */
-    public static final String CSV_HEADER = Stream.of(DisturbanceKind.values())
-            .map(DisturbanceKind::column)
-            .collect(Collectors.joining(",", "startEpochUs,widthUs,count,meanNs,maxNs,", ""));
+    public static final String CSV_HEADER = header(List.of(DisturbanceKind.values()));
 
     private static final int LATENCY_COLUMN_COUNT = 5;
+
+    private static String header(final List<DisturbanceKind> kinds) {
+        return kinds.stream().map(DisturbanceKind::column).collect(Collectors.joining(",", LATENCY_COLUMNS, ""));
+    }
 
     /** Returns the line of a timeline file, without its terminator. */
     public String csvLine() {
@@ -43,9 +49,23 @@ public record TimelineBin(
                 .collect(Collectors.joining(","));
     }
 
-    /** Parses the result of {@link #csvLine()}. */
-    static TimelineBin parse(final String line) throws CorruptLogException {
-        final List<DisturbanceKind> kinds = List.of(DisturbanceKind.values());
+    /** Parses the lines of a timeline file, whose header names the kinds of disturbance that it has. */
+    static List<TimelineBin> parse(final List<String> lines) throws CorruptLogException {
+        final List<DisturbanceKind> kinds = Stream.of(DisturbanceKind.values())
+                .filter(kind -> lines.get(0).contains(kind.column()))
+                .toList();
+        if (!lines.get(0).equals(header(kinds))) {
+            throw new CorruptLogException("has an unknown header");
+        }
+        final List<TimelineBin> bins = new ArrayList<>();
+        for (final String line : lines.subList(1, lines.size())) {
+            bins.add(parse(line, kinds));
+        }
+        bins.sort(Comparator.comparingLong(TimelineBin::startEpochUs));
+        return bins;
+    }
+
+    private static TimelineBin parse(final String line, final List<DisturbanceKind> kinds) throws CorruptLogException {
         if (!line.matches("\\d{1,18}(,\\d{1,18}){" + (LATENCY_COLUMN_COUNT + kinds.size() - 1) + '}')) {
             throw new CorruptLogException("has a malformed line");
         }

@@ -53,7 +53,7 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
      */
     private static final Pattern PER_HOST_OPTIONS =
             Pattern.compile("-Dfizeau\\.(link|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds\\*=off"
-                    + "|-Xlog:gc,gc\\+phases:file=.*%p\\.gc\":.*|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
+                    + "|-Xlog:gc,gc\\+phases,safepoint:file=.*%p\\.gc\":.*|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
 
     private static final Pattern QUOTED_WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
 

@@ -12,7 +12,6 @@ import java.util.Optional;
  */
 final class SchedulerStats implements AutoCloseable {
     private static final int RUSAGE_THREAD = 1;
-    private static final int CLOCK_PROCESS_CPUTIME_ID = 2;
 
     // struct rusage on 64-bit Linux, in longs
     private static final int RUSAGE_LENGTH = 18;
@@ -37,12 +36,6 @@ final class SchedulerStats implements AutoCloseable {
         } catch (final LinkageError e) {
             return Optional.empty();
         }
-    }
-
-    /** Returns the CPU time of this process, including ended threads. The JDK's own value has a resolution of 10 ms. */
-    static long processCpuNs(final long[] timespec) {
-        LibC.clock_gettime(CLOCK_PROCESS_CPUTIME_ID, timespec);
-        return timespec[0] * 1_000_000_000L + timespec[1];
     }
 
     void update() {
@@ -73,7 +66,5 @@ final class SchedulerStats implements AutoCloseable {
         }
 
         static native int getrusage(int who, long[] usage);
-
-        static native int clock_gettime(int clock, long[] timespec);
     }
 }

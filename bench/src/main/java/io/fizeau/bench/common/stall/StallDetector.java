@@ -1,6 +1,5 @@
 package io.fizeau.bench.common.stall;
 
-import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Optional;
@@ -30,12 +29,9 @@ public final class StallDetector implements AutoCloseable {
     private static final long SAMPLE_INTERVAL_NS = 4_000_000;
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-    private static final GarbageCollectorMXBean[] COLLECTORS =
-            ManagementFactory.getGarbageCollectorMXBeans().toArray(GarbageCollectorMXBean[]::new);
 
     private final @Nullable SchedulerStats stats;
     private final long[] ring;
-    private final long[] timespec = new long[2];
     private final AtomicLong writeIndex = new AtomicLong();
 
     // Written by the owning thread.
@@ -43,8 +39,6 @@ public final class StallDetector implements AutoCloseable {
     private long lastHeartbeatNs;
     private long lastSampleNs;
     private long sampleCpuNs;
-    private long sampleProcessCpuNs;
-    private long gcCount;
 
     // Guarded by this.
     private long readIndex;
@@ -109,16 +103,9 @@ public final class StallDetector implements AutoCloseable {
         final long runQueueNs = counters.runQueueNs();
         counters.update();
         final long cpuNs = THREADS.getCurrentThreadCpuTime();
-        final long processCpuNs = SchedulerStats.processCpuNs(timespec);
-        final long stalledNs;
-        if (counters.voluntarySwitches() == voluntarySwitches) {
-            stalledNs = nowNs - lastSampleNs - (cpuNs - sampleCpuNs);
-        } else {
-            // The host prolongs a GC pause by the time in which no thread of the process has a CPU.
-            final long gcStalledNs = hasCollected() ? nowNs - lastSampleNs - (processCpuNs - sampleProcessCpuNs) : 0;
-            stalledNs = Math.max(gcStalledNs, counters.runQueueNs() - runQueueNs);
-        }
-        sampleProcessCpuNs = processCpuNs;
+        final long stalledNs = counters.voluntarySwitches() == voluntarySwitches
+                ? nowNs - lastSampleNs - (cpuNs - sampleCpuNs)
+                : counters.runQueueNs() - runQueueNs;
         lastSampleNs = nowNs;
         sampleCpuNs = cpuNs;
         final long gapNs = nowNs - lastHeartbeatNs;
@@ -147,15 +134,6 @@ public final class StallDetector implements AutoCloseable {
             System.arraycopy(ring, slot(firstIndex + i / 2), intervals, i, 2);
         }
         return Optional.of(new StallLog(intervals));
-    }
-
-    private boolean hasCollected() {
-        final long previousGcCount = gcCount;
-        gcCount = 0;
-        for (final GarbageCollectorMXBean collector : COLLECTORS) {
-            gcCount += collector.getCollectionCount();
-        }
-        return gcCount != previousGcCount;
     }
 
     private static int slot(final long index) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /**
- * The disjoint intervals in which at least one measuring thread was stalled. Times are {@link System#nanoTime()} values,
+ * The disjoint intervals in which at least one measuring thread was stalled or paused. Times are {@link System#nanoTime()} values,
  * which the processes of a Linux host share. Immutable.
  */
 public final class StallLog {
@@ -72,8 +72,17 @@ public final class StallLog {
         return intervals;
     }
 
+    /** Returns the parts of the stalls that lie outside the intervals of another log. */
+    public StallLog without(final StallLog pauses) {
+        final long[] gapsNs = new long[2 * pauses.size + 2];
+        gapsNs[0] = Long.MIN_VALUE;
+        System.arraycopy(pauses.intervalsNs(), 0, gapsNs, 1, 2 * pauses.size);
+        gapsNs[gapsNs.length - 1] = Long.MAX_VALUE;
+        return within(gapsNs);
+    }
+
     /** Returns the parts of the stalls that lie within windows, given as pairs of start and end. */
-    StallLog within(final long[] windowsNs) {
+    public StallLog within(final long[] windowsNs) {
         final LongStream.Builder intervals = LongStream.builder();
         for (int window = 0; window < windowsNs.length; window += 2) {
             for (int i = Math.max(0, countStarted(windowsNs[window]) - 1);

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.fizeau.bench.agent.SliceSum;
-import io.fizeau.bench.common.host.GcPauseLog;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.bench.common.settings.SliceSettings;
+import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.core.registry.PluginLoader;
@@ -208,7 +208,7 @@ public final class JmhJson {
                         && !argument.startsWith(SHUTDOWN_OPTION)
                         && !argument.startsWith(EventLoopExecutor.OPTION_PREFIX)
                         && !BenchmarkJvm.isCdsFlag(argument)
-                        && !GcPauseLog.isOwnOption(argument)
+                        && !SafepointLog.isOwnOption(argument)
                         && !LibrarySwap.isOwnOption(argument)
                         && !argument.startsWith("-D" + PluginLoader.PROPERTY + '='))
                 .toList();

@@ -1,11 +1,11 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.common.host.GcPauseLog;
 import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
+import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.link.RunLink;
@@ -399,7 +399,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         arguments.addAll(launch.workloadArgs());
         arguments.addAll(launch.swap().jvmOptions(classLogDirectory(row)));
         arguments.addAll(cdsFlags);
-        arguments.add(GcPauseLog.jvmOption(notes.directory()));
+        arguments.add(SafepointLog.jvmOption(notes.directory()));
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
         if (launch.pluginTransport(row)
                 .filter(transport -> transport.guarantees().ioModel().isThreadConfined())

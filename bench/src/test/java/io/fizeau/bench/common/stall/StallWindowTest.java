@@ -35,4 +35,12 @@ class StallWindowTest {
         assertThat(line).isNotEmpty();
         assertThat(StallLog.decode(line).intervalsNs()).isEmpty();
     }
+
+    @Test
+    void shouldKeepOnlyTheStalledTimeOutsidePauses() {
+        final StallLog stalls = new StallLog(new long[] {0, 50, 100, 400, 500, 600, 900, 950});
+
+        assertThat(stalls.without(new StallLog(new long[] {150, 300, 500, 700})).intervalsNs())
+                .containsExactly(0, 50, 100, 150, 300, 400, 900, 950);
+    }
 }

@@ -1,4 +1,4 @@
-package io.fizeau.bench.common.host;
+package io.fizeau.bench.common.stall;
 
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -10,45 +10,60 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
- * The stop-the-world pauses of this JVM's garbage collector. HotSpot's unified logging writes them to an unlinked temporary
+ * The stop-the-world pauses of this JVM. HotSpot's unified logging writes them to an unlinked temporary
  * file. Unlike GC notifications, this runs no Java code after a pause, which would preempt the measuring threads. Thread-safe.
  */
-public final class GcPauseLog {
+public final class SafepointLog {
     /** ZGC logs its pauses with the tags gc+phases, and the other collectors with gc. The timestamp is the end. */
     private static final Pattern PAUSE =
-            Pattern.compile("(?m)^\\[(\\d+)ns *] GC\\(\\d+\\) (?:\\w: )?Pause .* (\\d+)[.,](\\d{3})ms$");
+            Pattern.compile("\\[(\\d+)ns *] GC\\(\\d+\\) (?:\\w: )?Pause .* (\\d+)[.,](\\d{3})ms");
 
-    private static final String OPTION_PREFIX = "-Xlog:gc,gc+phases:file=\"";
+    /** The total includes the time to reach the safepoint. The line follows that of a GC pause within it. */
+    private static final Pattern SAFEPOINT = Pattern.compile("\\[(\\d+)ns *] Safepoint .* Total: (\\d+) ns.*");
+
+    private static final String OPTION_PREFIX = "-Xlog:gc,gc+phases,safepoint:file=\"";
     private static final String OPTION_SUFFIX = ".gc\":timenanos:filecount=0";
     private static final Optional<InputStream> LOG = open();
 
-    private GcPauseLog() {}
+    private SafepointLog() {}
 
-    /**
-     * Returns the pauses since the previous call, as pairs of start and end on the {@link System#nanoTime()} clock. The
-     * result is empty if the JVM lacks the {@link #jvmOption}.
-     */
-    public static synchronized long[] drain() {
+    /** Returns the pauses since the previous call; none if the JVM lacks the {@link #jvmOption}. */
+    public static synchronized Safepoints drain() {
         try {
-            return LOG.isEmpty() ? new long[0] : parse(new String(LOG.get().readAllBytes(), StandardCharsets.US_ASCII));
+            return LOG.isEmpty() ? Safepoints.NONE : parse(new String(LOG.get().readAllBytes(), StandardCharsets.US_ASCII));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read the GC log", e);
         }
     }
 
-    static long[] parse(final String log) {
-        return PAUSE.matcher(log)
-                .results()
-                .flatMapToLong(pause -> {
-                    final long endNs = Long.parseLong(pause.group(1));
-                    final long durationUs = Long.parseLong(pause.group(2) + pause.group(3));
-                    return LongStream.of(endNs - TimeUnit.MICROSECONDS.toNanos(durationUs), endNs);
-                })
-                .toArray();
+    static Safepoints parse(final String log) {
+        final LongStream.Builder gc = LongStream.builder();
+        final LongStream.Builder other = LongStream.builder();
+        long gcEndNs = Long.MIN_VALUE;
+        for (final String line : log.lines().toList()) {
+            final Matcher pause = PAUSE.matcher(line);
+            final Matcher safepoint = SAFEPOINT.matcher(line);
+            if (pause.matches()) {
+                gcEndNs = Long.parseLong(pause.group(1));
+                final long durationUs = Long.parseLong(pause.group(2) + pause.group(3));
+                gc.add(gcEndNs - TimeUnit.MICROSECONDS.toNanos(durationUs)).add(gcEndNs);
+            } else if (safepoint.matches()) {
+                final long endNs = Long.parseLong(safepoint.group(1));
+                final long startNs = endNs - Long.parseLong(safepoint.group(2));
+                if (startNs < gcEndNs) {
+                    // The resumed threads can preempt the VM thread before it logs the safepoint's end.
+                    gc.add(startNs).add(gcEndNs);
+                } else {
+                    other.add(startNs).add(endNs);
+                }
+            }
+        }
+        return new Safepoints(new StallLog(gc.build().toArray()), new StallLog(other.build().toArray()));
     }
 
     /** Returns the JVM option with which each process writes its log into a directory. */
