@@ -13,9 +13,12 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.TimelineBin;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +47,10 @@ final class TimelineSection {
             "#EE3377",
             DisturbanceKind.SERVER_GC,
             "#228833",
+            DisturbanceKind.CLIENT_SAFEPOINT,
+            "#AA3377",
+            DisturbanceKind.SERVER_SAFEPOINT,
+            "#999933",
             DisturbanceKind.FAULT,
             Palette.NEUTRAL);
 
@@ -65,12 +72,12 @@ final class TimelineSection {
         }
         page.section("timeline", "Latency over time");
         page.paragraph(
-                "Each chart shows the median fork of a row, by intended send time. The charts of a suite have the same latency axis.");
+                "Each chart shows a row's fork with the worst tail, by intended send time. The charts of a suite have the same latency axis.");
         final int chartsPerSuite = Math.max(1, MAX_CHARTS / membersBySuite.size());
         for (final List<ScenarioMember> members : membersBySuite) {
             final List<Chart> charts = new ArrayList<>();
             for (final ScenarioMember member : members.subList(0, Math.min(members.size(), chartsPerSuite))) {
-                final ForkResult fork = medianFork(member, evaluation.leadMetric(evaluation.scenario(member.key())));
+                final ForkResult fork = worstFork(member, evaluation.leadMetric(evaluation.scenario(member.key())));
                 try {
                     final List<TimelineBin> recorded = fork.latencies().timeline();
                     final List<TimelineBin> bins = Slices.isSliced(fork) ? joined(recorded) : recorded;
@@ -102,12 +109,16 @@ final class TimelineSection {
                 .toList();
     }
 
-    private static ForkResult medianFork(final ScenarioMember member, final Metric metric) {
-        final List<ForkResult> forks = forksWithTimeline(member).stream()
-                .sorted(Comparator.comparingDouble(
-                        RowMetrics.read(member.row(), metric).forkMetric()))
-                .toList();
-        return forks.get(forks.size() / 2);
+    /** Ranks the forks by the compared percentile if that is a tail, else by p99, and without one by the compared metric. */
+    private static ForkResult worstFork(final ScenarioMember member, final Metric compared) {
+        final Metric metric = Metrics.percentOf(compared.id()) > 50
+                        || !RowMetrics.value(member.row(), Metrics.P99).isPresent()
+                ? compared
+                : Metrics.P99;
+        final Comparator<ForkResult> ascending =
+                Comparator.comparingDouble(RowMetrics.read(member.row(), metric).forkMetric());
+        return Collections.max(
+                forksWithTimeline(member), metric.better() == MetricDirection.HIGHER ? ascending.reversed() : ascending);
     }
 
     /** Moves each bin to the end of the previous one, which removes the slices of the other rows. */
