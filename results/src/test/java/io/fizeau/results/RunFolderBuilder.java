@@ -177,8 +177,7 @@ public final class RunFolderBuilder {
     }
 
     /**
-     * Adds an open-loop fork. Messages without a response that are not lost count as unsent. A negative schedule lag is
-     * written as the maximum, without a p99.
+     * Adds an open-loop fork. Messages without a response that are not lost count as unsent.
      */
     public RunFolderBuilder openLoop(
             final int round,
@@ -209,11 +208,7 @@ public final class RunFolderBuilder {
         secondary.put("response:p50", p50Ns);
         secondary.put("response:p99", p99Ns);
         secondary.put("response:max", 2 * p99Ns);
-        if (scheduleLagP99Ns < 0) {
-            secondary.put("scheduleLag:max", -scheduleLagP99Ns);
-        } else {
-            secondary.put("scheduleLag:p99", scheduleLagP99Ns);
-        }
+        secondary.put("scheduleLag:p99", scheduleLagP99Ns);
         secondary.put("messages:scheduled", (double) scheduled);
         secondary.put("messages:accepted", (double) responses + lost);
         secondary.put("messages:onTime", (double) responses);

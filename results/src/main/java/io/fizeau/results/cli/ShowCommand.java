@@ -204,7 +204,7 @@ public final class ShowCommand implements Callable<Integer> {
     private int show(final RunEvaluation evaluation) {
         final Run loadedRun = evaluation.run();
         final CommandOutput result = !explainedRow.isEmpty()
-                ? RowDetails.of(loadedRun, explainedRow)
+                ? RowDetails.of(evaluation, explainedRow)
                 : loadedRun.manifest().sweep().isPresent() ? SweepTable.of(loadedRun) : new RunTable(evaluation);
         formatOption.print(result, !isFull);
         return exitStatus(evaluation);

@@ -84,7 +84,7 @@ public final class RegressionGate {
         // Such a baseline is faster than its result by an unknown factor. Only its CPU time would show a regression.
         if (!isCandidate
                 && !RowMetrics.value(row, Metrics.PROCESS_CPU).isPresent()
-                && Diagnosis.of(row)
+                && Diagnosis.of(row, Metrics.P50)
                         .filter(diagnosis -> diagnosis.bottleneck() == Bottleneck.CLIENT)
                         .isPresent()) {
             addDoubt(

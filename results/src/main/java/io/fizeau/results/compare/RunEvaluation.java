@@ -1,5 +1,6 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
@@ -197,6 +198,11 @@ public final class RunEvaluation {
                         && baseline.row().forks().size() != member.row().forks().size())
                 .map(baseline -> ComparisonEngine.scaledValue(
                         new RowPairing(List.of(baseline), List.of(runRow(member.key())), ""), metric));
+    }
+
+    /** Returns what limits the {@link #leadMetric} of a row; empty if its suite has no diagnosis. */
+    public Optional<Diagnosis> diagnosis(final Row row) {
+        return Diagnosis.of(run, row, leadMetric(scenario(row.key())));
     }
 
     /** Returns the findings about a row. */

@@ -11,9 +11,9 @@ public enum Bottleneck {
     /** The bytes that may be in flight. */
     WINDOW("window", "see the bytes in flight with --pcap"),
     /** The work of the sending thread. */
-    SENDER("sender", "find the hot spots with 'fizeau run --flamegraph'"),
+    SENDER("sender", "reduce its work per message"),
     /** The work of the receiving thread. */
-    RECEIVER("receiver", "find the hot spots with 'fizeau run --flamegraph'"),
+    RECEIVER("receiver", "make it consume faster, or change the flow control"),
     /** An HTTP server's work, or its waiting. */
     SERVER("server", "profile the server"),
     /** Fizeau's HTTP client, so the server can do more. */
@@ -25,7 +25,13 @@ public enum Bottleneck {
     /** The time to wake threads that have blocked. */
     WAKE_UPS("wake-ups", "compare with a transport that busy-polls"),
     /** The kernel's work for the messages. */
-    SYSTEM_CALLS("system calls", "see the calls with --flamegraph, or compare with shared memory"),
+    SYSTEM_CALLS("system calls", "compare with shared memory"),
+    /** The stop-the-world pauses of a garbage collector. */
+    GC_PAUSES("GC pauses", "allocate less, or try another collector with --jvm-args"),
+    /** The pauses of other VM operations. */
+    SAFEPOINTS("safepoints", "find the VM operation with -Xlog:safepoint"),
+    /** Other processes or the hypervisor took the CPU of a measuring thread. */
+    HOST_STALLS("host stalls", "stop other processes, or use a quieter machine"),
     /** More runnable threads than CPUs. */
     CPU_SHORTAGE("CPU shortage", "stop other processes, or use more CPUs"),
     /** Nothing but the schedule of an open loop. */
@@ -33,7 +39,7 @@ public enum Bottleneck {
     /** Fizeau's load generator or link emulator. */
     HARNESS("harness", "lower the rate, or use larger messages"),
     /** No evidence dominates, or counters are missing. */
-    UNKNOWN("unknown", "read the notes and the costs in --full, or profile with 'fizeau run --flamegraph'");
+    UNKNOWN("unknown", "read the notes and the costs in --full");
 
     private final String label;
     private final String nextStep;
@@ -48,8 +54,13 @@ public enum Bottleneck {
         return label;
     }
 
+    /** Returns whether a JVM stops its own threads. */
+    public boolean isJvmPause() {
+        return this == GC_PAUSES || this == SAFEPOINTS;
+    }
+
     /** Returns what a user can do if no setting relieves it. */
-    public String nextStep() {
+    String nextStep() {
         return nextStep;
     }
 }

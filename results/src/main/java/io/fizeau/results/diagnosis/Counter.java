@@ -68,6 +68,8 @@ public enum Counter {
     QUEUE_DROPS("link:queueDrops.norm", "#/op"),
     /** The serialisation delay at the link's rate, in both directions. */
     TRANSMISSION_TIME("link:transmission.norm", "ns/op"),
+    /** The mean time of a packet in the queue of the link's rate limit, summed over both directions. */
+    QUEUE_DELAY("link:queueDelay", "ns"),
     /** See {@link LinkLoad#UTILIZATION}. */
     LINK_UTILIZATION(LinkLoad.UTILIZATION),
     /** See {@link LinkLoad#RELAY_BUSY}. */
@@ -78,14 +80,14 @@ public enum Counter {
     WINDOW(LinkLoad.WINDOW),
     /** The median latency. */
     MEDIAN_LATENCY(Metrics.P50),
-    /** The 99th percentile of the latency. */
-    TAIL_LATENCY(Metrics.P99),
     /** The median time for which a message waited for the load generator. */
     SCHEDULE_LAG(Metrics.percentile("scheduleLag:p50")),
     /** The median time from the acceptance of a message to its response, in an open loop or a window of requests. */
     FLIGHT_TIME(Metrics.percentile("flight:p50")),
     /** The CPUs that the JIT compilers used. */
     JIT(Metrics.fraction(WarmUpMetrics.JIT)),
+    /** The CPUs that both processes used outside their measuring threads, as for compilation and GC. */
+    OTHER_THREADS(Metrics.fraction("cpu:otherThreads")),
     /** The messages of a fan-out that were late while a subscriber for which the server waits was even further behind. */
     BLOCKED(Metrics.fraction("fanout:blocked")),
     /** See {@link Metrics#BLOCKING_QUEUE}. */

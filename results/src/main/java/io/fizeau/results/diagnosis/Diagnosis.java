@@ -6,6 +6,8 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TrialOutcome;
 import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +22,17 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
     /** The stalls or drops per message that can determine p99, because each delays several messages. */
     private static final double TAIL_FRACTION = 0.001;
 
-    /** Returns the diagnosis of a stored row, which depends only on its counters; empty if its suite has none. */
+    /** Returns the diagnosis of the first metric of a row's suite; empty if the suite has none. */
     public static Optional<Diagnosis> of(final Row row) {
+        return row.suite().flatMap(suite -> of(row, suite.primaryMetrics().get(0)));
+    }
+
+    /**
+     * Returns the diagnosis of a stored row; empty if its suite has none.
+     *
+     * @param compared the metric to explain. Any but a percentile above p50 stands for the row's median or rate.
+     */
+    public static Optional<Diagnosis> of(final Row row, final Metric compared) {
         return row.suite()
                 .filter(SuiteDescriptor::diagnosed)
                 .map(suite -> row.forks().stream()
@@ -29,15 +40,17 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                         .filter(ForkFinding::reportsFailedRequests)
                         .findFirst()
                         .map(failure -> new Diagnosis(Bottleneck.SERVER, failure.text()))
-                        .orElseGet(() -> of(Evidence.of(row, suite))));
+                        .orElseGet(() -> of(Evidence.of(row, suite, compared))));
     }
 
     /** Returns the diagnosis of a row, or {@link Bottleneck#UNKNOWN} if the trials of the run have withdrawn it. */
-    public static Optional<Diagnosis> of(final Run run, final Row row) {
-        final List<RemedyTrial> trials = run.trials(row.key());
+    public static Optional<Diagnosis> of(final Run run, final Row row, final Metric compared) {
+        final List<RemedyTrial> trials = run.trials(row.key()).stream()
+                .filter(trial -> trial.outcome() != TrialOutcome.UNRELATED)
+                .toList();
         final boolean isWithdrawn =
                 !trials.isEmpty() && trials.stream().allMatch(trial -> trial.outcome() == TrialOutcome.NO_GAIN);
-        return of(row).map(diagnosis -> isWithdrawn
+        return of(row, compared).map(diagnosis -> isWithdrawn
                 ? new Diagnosis(
                         Bottleneck.UNKNOWN,
                         "the diagnosis '" + diagnosis.bottleneck.label()
@@ -53,13 +66,17 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
      */
     public static boolean isLimitedByBuffer(final Row row, final boolean setsWindow) {
         return row.suite()
-                .filter(suite -> isLimitedByBuffer(Evidence.of(row, suite), setsWindow))
+                .filter(suite -> isLimitedByBuffer(Evidence.of(row, suite, suite.primaryMetrics().get(0)), setsWindow))
                 .isPresent();
     }
 
     static boolean isLimitedByBuffer(final Evidence row, final boolean setsWindow) {
+        final Bottleneck bottleneck = of(row).bottleneck();
+        if (bottleneck.isJvmPause() || row.overflowsInPauses()) {
+            return false;
+        }
         final boolean overflows = row.get(Counter.SOCKET_DROPS) > row.sum(Counter.LINK_DROPS, Counter.QUEUE_DROPS);
-        // The diagnosis explains the median, but a few delayed messages determine the tail.
+        // A few delayed messages determine the tail.
         if (row.load() != Load.SATURATING
                 && ((overflows && row.get(Counter.SOCKET_DROPS) > TAIL_FRACTION)
                         || (setsWindow
@@ -68,7 +85,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                                         || row.get(Counter.WINDOW_LIMITED) > TAIL_FRACTION)))) {
             return true;
         }
-        return switch (of(row).bottleneck()) {
+        return switch (bottleneck) {
             case WINDOW -> setsWindow || overflows;
             case LOSS -> overflows;
             // The counters can miss a full window, so a stream over a link needs another cause to clear the buffer.
@@ -82,21 +99,45 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         };
     }
 
+    /** Returns whether one subscriber of a row's fan-out holds back the others. */
+    public static boolean waitsForSubscriber(final Row row) {
+        return ofMedian(row).filter(Evidence::waitsForSubscriber).isPresent();
+    }
+
+    private static Optional<Evidence> ofMedian(final Row row) {
+        return row.suite().map(suite -> Evidence.of(row, suite, Metrics.P50));
+    }
+
+    /** Returns whether this diagnosis can mean a thread that has enough work for a CPU profile to explain it. */
+    private boolean hasBusyThread(final Evidence row) {
+        final double busy = switch (bottleneck) {
+            case SENDER -> row.get(row.isFanOut() ? Counter.SERVER_BUSY : Counter.CLIENT_BUSY);
+            case RECEIVER -> row.get(row.isFanOut() ? Counter.CLIENT_BUSY : Counter.SERVER_BUSY);
+            case SYSTEM_CALLS, UNKNOWN -> Math.max(row.sum(Counter.CLIENT_BUSY), row.sum(Counter.SERVER_BUSY));
+            default -> 0;
+        };
+        return busy >= CommonRules.MAX_IDLE_BUSY_FRACTION;
+    }
+
     /** Returns what a user can do about this diagnosis of a row, if no setting relieves it. */
     public String nextStep(final Row row) {
         if (!row.key().params().containsKey(WorkloadLabel.REQUEST)) {
-            return bottleneck.nextStep();
+            return ofMedian(row).filter(this::hasBusyThread).isPresent()
+                    ? "find the hot spots with 'fizeau run --flamegraph'"
+                    : bottleneck.nextStep();
         }
         // An HTTP server has no flame graph, no other protocol and no message size.
         return switch (bottleneck) {
             case LOSS -> "see the packets with --pcap";
             case HARNESS -> "lower the rate";
-            case UNKNOWN -> "read the notes and the costs in --full";
             default -> bottleneck.nextStep();
         };
     }
 
     static Diagnosis of(final Evidence evidence) {
+        if (evidence.tail().isPresent() && evidence.load() != Load.SATURATING) {
+            return TailRules.of(evidence, of(new Evidence(evidence.load(), TailLatency.NONE, evidence.counters())));
+        }
         if (Double.isNaN(evidence.get(Counter.CLIENT_BUSY))) {
             return new Diagnosis(Bottleneck.UNKNOWN, "no fork has the CPU time of its threads");
         }

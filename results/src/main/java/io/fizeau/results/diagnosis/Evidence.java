@@ -5,7 +5,7 @@ import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.LoadModel;
-import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.EnumMap;
 import java.util.Map;
@@ -14,11 +14,17 @@ import java.util.stream.Stream;
 /**
  * All that a diagnosis knows about a row. Immutable.
  *
- * @param isAboutTail whether the suite's first metric is p99.
+ * @param tail the compared metric, if that is a percentile above the median.
  * @param counters the medians over the forks.
  */
-record Evidence(Load load, boolean isAboutTail, Map<Counter, Double> counters) {
-    static Evidence of(final Row row, final SuiteDescriptor suite) {
+record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
+    /** A socket buffer holds at least this many small messages. */
+    private static final double BUFFERED_MESSAGES = 100;
+
+    /** The packets of a small message and its response, with acknowledgements. */
+    private static final double MAX_PACKETS_OF_SMALL_MESSAGE = 8;
+
+    static Evidence of(final Row row, final SuiteDescriptor suite, final Metric compared) {
         final Map<Counter, Double> counters = new EnumMap<>(Counter.class);
         for (final Counter counter : Counter.values()) {
             counters.put(
@@ -28,7 +34,7 @@ record Evidence(Load load, boolean isAboutTail, Map<Counter, Double> counters) {
         counters.compute(
                 Counter.WAKE_UPS,
                 (counter, value) -> value == null || value.isNaN() ? counters.get(Counter.CONTEXT_SWITCHES) : value);
-        return new Evidence(load(row, suite), suite.primaryMetrics().get(0).equals(Metrics.P99), counters);
+        return new Evidence(load(row, suite), TailLatency.of(row, compared), counters);
     }
 
     private static Load load(final Row row, final SuiteDescriptor suite) {
@@ -59,6 +65,20 @@ record Evidence(Load load, boolean isAboutTail, Map<Counter, Double> counters) {
     /** Returns the messages that are sent within one RTT; 0 without a delay. */
     double messagesPerRtt() {
         return sum(Counter.RTT) / get(Counter.MESSAGE_INTERVAL);
+    }
+
+    /** Returns whether the drops are those of a socket that its receiver did not read for long, and were retransmitted. */
+    boolean overflowsInPauses() {
+        return load == Load.SUSTAINED
+                && sum(Counter.RTT, Counter.LINK_DROPS, Counter.QUEUE_DROPS) == 0
+                && get(Counter.RETRANSMISSIONS) > 0
+                && get(Counter.PACKETS) <= MAX_PACKETS_OF_SMALL_MESSAGE
+                && tail.valueNs() >= BUFFERED_MESSAGES * get(Counter.MESSAGE_INTERVAL);
+    }
+
+    /** Returns whether one subscriber of a fan-out holds back the others. */
+    boolean waitsForSubscriber() {
+        return get(Counter.BLOCKING_QUEUE) > Saturation.MAX_STANDING_QUEUE || get(Counter.BLOCKED) >= 0.5;
     }
 
     /** Returns whether the server sends copies, which the client receives. */

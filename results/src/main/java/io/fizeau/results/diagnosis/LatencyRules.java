@@ -9,7 +9,6 @@ import static io.fizeau.results.diagnosis.Counter.MESSAGE_INTERVAL;
 import static io.fizeau.results.diagnosis.Counter.RETRANSMISSIONS;
 import static io.fizeau.results.diagnosis.Counter.RTT;
 import static io.fizeau.results.diagnosis.Counter.SERVER_BUSY;
-import static io.fizeau.results.diagnosis.Counter.TAIL_LATENCY;
 import static io.fizeau.results.diagnosis.Counter.TRANSMISSION_TIME;
 import static io.fizeau.results.diagnosis.Counter.USER_TIME;
 import static io.fizeau.results.diagnosis.Counter.WAKE_UPS;
@@ -67,7 +66,7 @@ final class LatencyRules {
     private static final double MAX_WAKE_UP_NS = 100_000;
 
     /** Cold caches and polls that sleep can add this much to a latency. More than that has a cause. */
-    private static final double MAX_UNEXPLAINED_NS = 300_000;
+    static final double MAX_UNEXPLAINED_NS = 300_000;
 
     /** Fast retransmit needs an RTT and the next few messages, and the retransmission can be lost again. */
     private static final double MAX_RECOVERY_RTTS = 10;
@@ -81,16 +80,17 @@ final class LatencyRules {
         return Diagnosis.first(ENVIRONMENT, row);
     }
 
-    private static Optional<Diagnosis> loss(final Evidence row) {
-        final boolean hasTail = row.isAboutTail() && row.get(TAIL_LATENCY) > 0;
-        final double latencyNs = row.get(hasTail ? TAIL_LATENCY : MEDIAN_LATENCY);
-        final double share = hasTail ? 0.01 : 0.5;
+    static Optional<Diagnosis> loss(final Evidence row) {
+        final TailLatency tail = row.tail();
+        final double latencyNs = tail.isPresent() ? tail.valueNs() : row.get(MEDIAN_LATENCY);
+        final double share = tail.isPresent() ? tail.fraction() : 0.5;
         final boolean isClosedLoop = row.load() == Load.CLOSED_LOOP;
         // The messages behind a lost one wait for its retransmission.
         final double delayedPerLoss = isClosedLoop ? 1 : Math.max(1, latencyNs / row.get(MESSAGE_INTERVAL));
         final double losslessNs = row.sum(RTT, TRANSMISSION_TIME) + workNs(row) + MAX_UNEXPLAINED_NS;
         if (!(row.drops() * delayedPerLoss >= share
                 && row.get(RETRANSMISSIONS) != 0
+                && !row.overflowsInPauses()
                 && losslessNs < CommonRules.DOMINANT_LATENCY_FRACTION * latencyNs)) {
             return Optional.empty();
         }

@@ -5,7 +5,6 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metrics;
-import java.util.Optional;
 
 /**
  * The metrics of an open-loop fork: latencies from the intended send time, schedule lag, and message counters. Times
@@ -147,17 +146,5 @@ public final class OpenLoopMetrics {
 
     private static boolean isLagExcessive(final double lagNs, final double responseNs) {
         return lagNs > Math.max(NEGLIGIBLE_SCHEDULE_LAG_NS, MAX_SCHEDULE_LAG_FRACTION * responseNs);
-    }
-
-    /** Returns the schedule lag if it is large enough to distort the response times, otherwise empty. */
-    public static Optional<ScheduleLag> excessiveScheduleLag(final ForkResult fork) {
-        final double lagP99Ns = latencyNs(fork, "scheduleLag", "p99");
-        // With too few messages for a p99, use the maximum as an upper bound.
-        final boolean isMax = Double.isNaN(lagP99Ns);
-        final double lagNs = isMax ? latencyNs(fork, "scheduleLag", "max") : lagP99Ns;
-        final double responseP99Ns = latencyNs(fork, "response", "p99");
-        // The p99 is not reported if it is based on too few episodes; fall back to the median.
-        final double referenceNs = Double.isNaN(responseP99Ns) ? latencyNs(fork, "response", "p50") : responseP99Ns;
-        return isLagExcessive(lagNs, referenceNs) ? Optional.of(new ScheduleLag(lagNs, isMax)) : Optional.empty();
     }
 }

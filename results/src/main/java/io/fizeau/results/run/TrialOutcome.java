@@ -7,5 +7,7 @@ public enum TrialOutcome {
     /** The confidence interval excludes a gain that matters. */
     NO_GAIN,
     /** The interval is too wide, or a row is invalid. */
-    UNDECIDED
+    UNDECIDED,
+    /** The setting did not help, but it does not relieve the diagnosed bottleneck either. */
+    UNRELATED
 }

@@ -127,7 +127,7 @@ final class RunRecords {
         final LinkParameter link = LinkParameter.of(key);
         final String congestion = key.param("congestion");
         final Validity validity = evaluation.validity(member);
-        final Optional<Diagnosis> diagnosis = Diagnosis.of(run, row);
+        final Optional<Diagnosis> diagnosis = evaluation.diagnosis(row);
         final long successfulForkCount = row.successfulForks().size();
         sink.add(
                 StoreTable.ROWS,

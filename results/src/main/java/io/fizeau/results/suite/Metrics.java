@@ -117,6 +117,12 @@ public final class Metrics {
     /** The standing queue of a receiver that is not measured, and for which the server waits once its buffers are full. */
     public static final Metric BLOCKING_QUEUE = fraction("queue:blocking");
 
+    /** The copies that the slow or lossy subscriber of a fan-out never got. */
+    public static final Metric SUBSCRIBER_LOST = descriptive("bad:lost", "#").withAggregation(Aggregation.SUM);
+
+    /** The runs of consecutive copies among them. */
+    public static final Metric SUBSCRIBER_GAPS = descriptive("bad:gaps", "#").withAggregation(Aggregation.SUM);
+
     /** The name of the distribution of the latency to each of several receivers, from the intended send time. */
     public static final String RECEIVER = "receiver";
 

@@ -13,7 +13,6 @@ import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.RemedyTrial;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TrialOutcome;
 import io.fizeau.results.suite.SuiteColumn;
 import java.util.ArrayList;
@@ -38,15 +37,15 @@ final class DiagnosisText {
     private DiagnosisText() {}
 
     /** Returns the term for a row; empty if its suite has no diagnosis. */
-    static String label(final Run run, final Row row) {
-        return Diagnosis.of(run, row)
+    static String label(final RunEvaluation evaluation, final Row row) {
+        return evaluation.diagnosis(row)
                 .map(diagnosis -> diagnosis.bottleneck().label())
                 .orElse("");
     }
 
     /** Returns the diagnosis for CSV and JSON. */
-    static Fields fields(final Run run, final Row row) {
-        final Optional<Diagnosis> diagnosis = Diagnosis.of(run, row);
+    static Fields fields(final RunEvaluation evaluation, final Row row) {
+        final Optional<Diagnosis> diagnosis = evaluation.diagnosis(row);
         return new Fields()
                 .with(
                         "limited_by",
@@ -71,7 +70,7 @@ final class DiagnosisText {
                                             .map(column -> SuiteTable.text(evaluation, member, column)
                                                     .replace(" #/op", "")))
                             .toList());
-                    lines.addAll(lines(evaluation.run(), member.row(), member.name(), false));
+                    lines.addAll(lines(evaluation, member.row(), member.name(), false));
                 }
                 tables.add(new DocumentTable(scenario.fullTitle(), grid, lines));
             }
@@ -79,19 +78,22 @@ final class DiagnosisText {
         return tables;
     }
 
-    /** Returns the lines of all rows if the run had {@code --why}, and otherwise none. */
-    static List<LabeledText> requestedLines(final RunEvaluation evaluation) {
-        if (!evaluation.run().files().contains(RemedyTrial.FILE)) {
-            return List.of();
-        }
+    /** Returns the lines of all rows if the run had {@code --why}, and otherwise of those that JVM pauses limit. */
+    static List<LabeledText> abridgedLines(final RunEvaluation evaluation) {
+        final boolean isRequested = evaluation.run().files().contains(RemedyTrial.FILE);
         final boolean hasOneScenario = evaluation.scenarios().size() == 1;
         return evaluation.scenarios().stream()
                 .flatMap(scenario -> scenario.members().stream())
+                .filter(member -> isRequested
+                        || evaluation
+                                .diagnosis(member.row())
+                                .filter(diagnosis -> diagnosis.bottleneck().isJvmPause())
+                                .isPresent())
                 .flatMap(member -> lines(
-                        evaluation.run(),
+                        evaluation,
                         member.row(),
                         hasOneScenario ? shortName(evaluation, member) : evaluation.fullName(member.key()),
-                        true)
+                        isRequested)
                         .stream())
                 .toList();
     }
@@ -108,13 +110,13 @@ final class DiagnosisText {
     }
 
     /** Returns a row's diagnosis and its trials. The next step can follow, unless a trial has found a remedy. */
-    static List<LabeledText> lines(final Run run, final Row row, final String name, final boolean hasNextStep) {
+    static List<LabeledText> lines(final RunEvaluation evaluation, final Row row, final String name, final boolean hasNextStep) {
         final List<LabeledText> lines = new ArrayList<>();
-        Diagnosis.of(run, row).ifPresent(diagnosis -> {
+        evaluation.diagnosis(row).ifPresent(diagnosis -> {
             lines.add(new LabeledText(
                     "why",
                     name + (diagnosis.bottleneck() == Bottleneck.UNKNOWN ? " has " : " is ") + diagnosis.text()));
-            final List<RemedyTrial> trials = run.trials(row.key());
+            final List<RemedyTrial> trials = evaluation.run().trials(row.key());
             trials.forEach(trial -> lines.add(new LabeledText("  with", trial.remedy() + ": " + trial.result())));
             if (hasNextStep && trials.stream().noneMatch(trial -> trial.outcome() == TrialOutcome.GAIN)) {
                 lines.add(new LabeledText("  next", diagnosis.nextStep(row)));

@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  *
  * @param rows the selected rows, at least one.
  */
-public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
+public record RowDetails(RunEvaluation evaluation, List<Row> rows) implements CommandOutput {
     private static final double NS_PER_MS = 1e6;
     private static final String CSV_HEADER = "row,round,ok,per_second,p50_ns,p99_ns,stall_fraction,max_stall_ns,reason";
 
@@ -49,7 +50,8 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
      * @param text a transport spec or variant name, or a substring of a row's benchmark and parameters.
      * @throws ResultsException if no row matches; the message lists the transports of the run.
      */
-    public static RowDetails of(final Run run, final String text) {
+    public static RowDetails of(final RunEvaluation evaluation, final String text) {
+        final Run run = evaluation.run();
         final List<Row> exactMatches = run.rows().stream()
                 .filter(row -> row.key().transport().equals(text)
                         || run.transportName(row.key().transport()).equals(text)
@@ -69,7 +71,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                                     .distinct()
                                     .toList()));
         }
-        return new RowDetails(run, matches);
+        return new RowDetails(evaluation, matches);
     }
 
     private static String name(final Run run, final Row row) {
@@ -85,9 +87,9 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     private String shortName(final Row row) {
         final StringJoiner name = new StringJoiner(" ")
                 .add(
-                        run.manifest().serverOptions().of(row.key().transport()).isEmpty()
+                        evaluation.run().manifest().serverOptions().of(row.key().transport()).isEmpty()
                                         || row.key().variant().isEmpty()
-                                ? run.transportName(row.key().transport())
+                                ? evaluation.run().transportName(row.key().transport())
                                 : row.key().variant());
         if (rows.stream()
                 .anyMatch(other -> !other.key().benchmark().equals(row.key().benchmark()))) {
@@ -114,7 +116,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                     .filter(RowDetails::hasOwnMetrics)
                     .map(suite -> suiteGrid(row, suite))
                     .orElseGet(() -> hasLatencies(row) ? latencyGrid(row) : throughputGrid(row));
-            final Validity validity = Validity.of(run, row);
+            final Validity validity = Validity.of(evaluation.run(), row);
             final List<LabeledText> footer = Stream.of(
                             TransportSettings.details(row),
                             LabeledText.of("invalid", validity.reasons()),
@@ -122,19 +124,19 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
                             Stream.of(new LabeledText("valid", validity.isValid() ? "yes" : "no")))
                     .flatMap(lines -> lines)
                     .toList();
-            tables.add(new DocumentTable(name(run, row), grid, footer));
+            tables.add(new DocumentTable(name(evaluation.run(), row), grid, footer));
         }
         return new Document(
                 Document.NARROW_WIDTH,
                 "per-fork details of " + NumberFormats.pluralize(rows.size(), "row"),
                 rows.stream()
-                        .flatMap(row -> DiagnosisText.lines(run, row, shortName(row), true).stream())
+                        .flatMap(row -> DiagnosisText.lines(evaluation, row, shortName(row), true).stream())
                         .toList(),
                 tables,
                 List.of(),
                 List.of(new LabeledText(
                         "legend",
-                        "stalled: fraction of run time in host stalls; max stall: the longest stall; JIT: CPU use of the"
+                        "stalled: fraction of run time without a CPU; max stall: the longest stall; JIT: CPU use of the"
                                 + " compilers during measurement; warm-up: duration of the adaptive warm-up.")));
     }
 
@@ -232,12 +234,12 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
     }
 
     private Fields data(final Row row) {
-        final Validity validity = Validity.of(run, row);
+        final Validity validity = Validity.of(evaluation.run(), row);
         return new Fields()
                 .with("benchmark", row.key().benchmark())
                 .with("params", row.key().params())
                 .with(validity.fields())
-                .with(DiagnosisText.fields(run, row))
+                .with(DiagnosisText.fields(evaluation, row))
                 .with(
                         "forks",
                         row.forks().stream().map(fork -> record(row, fork)).toList());
@@ -254,7 +256,7 @@ public record RowDetails(Run run, List<Row> rows) implements CommandOutput {
 
     private Fields record(final Row row, final ForkResult fork) {
         return new Fields()
-                .with("row", name(run, row))
+                .with("row", name(evaluation.run(), row))
                 .with("round", fork.entry().round() + 1)
                 .with("ok", fork.entry().ok())
                 .with("per_second", ForkMetrics.throughputPerSecond(fork))

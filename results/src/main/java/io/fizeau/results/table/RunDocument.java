@@ -5,6 +5,7 @@ import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.diagnosis.HostStalls;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Footnotes;
@@ -82,17 +83,18 @@ final class RunDocument {
         sizeClasses().ifPresent(tables::add);
         final ProfileTables profileTables = new ProfileTables(evaluation, false);
         final List<LabeledText> notes = new ArrayList<>(totals());
-        notes.addAll(DiagnosisText.requestedLines(evaluation));
+        notes.addAll(DiagnosisText.abridgedLines(evaluation));
         notes.addAll(invalidRows());
         LabeledText.of("note", warnings()).forEach(notes::add);
-        if (header.stalledFraction() >= NOTABLE_STALLED_FRACTION) {
+        if (header.stalledFraction() >= NOTABLE_STALLED_FRACTION
+                && run.rows().stream().anyMatch(HostStalls::canExplain)) {
             notes.add(new LabeledText(
                     "note",
                     "The host stalled this run for " + NumberFormats.percent(header.stalledFraction())
                             + " of the time, which inflates tail latency and lowers throughput."));
         }
         if (hasUncertainValue(tables)) {
-            notes.add(new LabeledText("note", "~ marks a value that host stalls or too few samples make uncertain."));
+            notes.add(new LabeledText("note", "~ marks an uncertain value, such as a percentile that a few pauses determine."));
         }
         if (hasRescaledValue()) {
             notes.add(new LabeledText("note", RESCALED_LEGEND));

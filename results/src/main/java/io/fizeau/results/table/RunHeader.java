@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.diagnosis.HostStalls;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -187,8 +189,12 @@ final class RunHeader {
 
     /** Returns the mean fraction of time for which the host stalled the forks; NaN if none recorded stalls. */
     double stalledFraction() {
+        return mean(HostStalls::fraction);
+    }
+
+    private double mean(final ToDoubleFunction<ForkResult> metric) {
         return forks().stream()
-                .mapToDouble(StallMetrics::fraction)
+                .mapToDouble(metric)
                 .filter(Double::isFinite)
                 .average()
                 .orElse(Double.NaN);
@@ -203,11 +209,13 @@ final class RunHeader {
     /** Returns the mean stalled fraction and the longest stall, or an empty string if no fork recorded stalls. */
     String stalls() {
         final double fraction = stalledFraction();
+        final double ownFraction = mean(StallMetrics::fraction) - fraction;
         final double maxNs =
                 ForkMetrics.summarize(forks(), StallMetrics::maxStallNs).max();
         return Double.isNaN(fraction)
                 ? ""
                 : "host stalls: " + NumberFormats.percent(fraction) + " of run time"
+                        + (ownFraction > 0 ? ", the JVMs' own threads: " + NumberFormats.percent(ownFraction) : "")
                         + (Double.isNaN(maxNs) ? "" : " (max " + NumberFormats.duration(maxNs) + ')');
     }
 

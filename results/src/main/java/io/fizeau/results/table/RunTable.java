@@ -105,7 +105,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
         final List<Fields> records = new ArrayList<>();
         for (final Scenario scenario : evaluation.scenarios()) {
             for (final ScenarioMember member : scenario.members()) {
-                final Fields diagnosis = DiagnosisText.fields(evaluation.run(), member.row());
+                final Fields diagnosis = DiagnosisText.fields(evaluation, member.row());
                 metrics(scenario).forEach(metric -> {
                     final MetricValue value = evaluation.value(member, metric);
                     // A row without any value keeps one record, which carries its findings.

@@ -65,7 +65,7 @@ final class TransportSettings {
                         evaluation.scenarios().stream()
                                 .filter(scenario -> scenario.members().size() > 1
                                         && scenario.members().stream()
-                                                .flatMap(member -> Diagnosis.of(member.row()).stream())
+                                                .flatMap(member -> Diagnosis.of(member.row(), Metrics.P50).stream())
                                                 .anyMatch(diagnosis -> diagnosis.bottleneck() == Bottleneck.CLIENT))
                                 .map(scenario -> scenario.suite().title()
                                         + ": the client is a limit, so the servers may differ more than this shows.")

@@ -81,7 +81,7 @@ public record FindingKind(String name, FindingCategory category) {
     /** The kernel granted a smaller socket buffer than the transport requested, and that buffer limits the row. */
     public static final FindingKind BUFFER_CAPPED = new FindingKind("BUFFER_CAPPED", FindingCategory.HOST);
 
-    /** The load generator's own schedule lag is a significant part of the response time. */
+    /** The load generator's own schedule lag is most of the p99 of the response time. */
     public static final FindingKind GENERATOR_LAG = new FindingKind("GENERATOR_LAG", FindingCategory.NOISE);
 
     /** Returns the kind of a finding that forks reported. */

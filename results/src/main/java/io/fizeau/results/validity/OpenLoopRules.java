@@ -1,9 +1,9 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
-import io.fizeau.results.metric.ScheduleLag;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 final class OpenLoopRules {
     /** Allows for the last rows, which a fork as long as the trace may miss. */
     private static final double MIN_REPLAY_FRACTION = 0.99;
+
+    /** The part of a response time from which the schedule lag explains it. */
+    private static final double DOMINANT_LAG_FRACTION = 0.6;
 
     private OpenLoopRules() {}
 
@@ -48,25 +51,24 @@ final class OpenLoopRules {
                         forkCount));
     }
 
-    /** Warns if at least half of the forks had excessive schedule lag. */
+    /** Warns if the schedule lag explains the row's p99. Recorded stalls and pauses cause lag, and are reported instead. */
     private static Stream<Finding> scheduleLag(final Row row) {
-        final List<ScheduleLag> lags = row.successfulForks().stream()
-                .flatMap(fork -> OpenLoopMetrics.excessiveScheduleLag(fork).stream())
-                .toList();
-        // Host stalls explain the schedule lag of a row that records them, and are reported separately.
-        if (lags.isEmpty() || 2 * lags.size() < row.successfulForks().size() || StallMetrics.isRecorded(row)) {
+        if (StallMetrics.isRecorded(row)) {
             return Stream.empty();
         }
-        final ScheduleLag maxLag = lags.stream().reduce(lags.get(0), (a, b) -> a.lagNs() >= b.lagNs() ? a : b);
-        return Stream.of(Finding.warning(
-                FindingKind.GENERATOR_LAG,
-                "schedule lag of the load generator: up to {lagNs:ns} at {percentile} in {affected} of"
-                        + " {forks:fork}, more than {limit:%} of the response time; the transport did not cause it",
-                maxLag.lagNs(),
-                maxLag.isMax() ? "max" : "p99",
-                lags.size(),
-                row.successfulForks().size(),
-                OpenLoopMetrics.MAX_SCHEDULE_LAG_FRACTION));
+        final double lagNs = RowMetrics.value(row, Metrics.percentile(Metrics.SCHEDULE_LAG.id())).value();
+        final double responseNs = RowMetrics.value(row, Metrics.P99).value();
+        return lagNs > Math.max(OpenLoopMetrics.NEGLIGIBLE_SCHEDULE_LAG_NS, DOMINANT_LAG_FRACTION * responseNs)
+                        && Diagnosis.of(row, Metrics.P99)
+                                .filter(diagnosis -> diagnosis.bottleneck().isJvmPause())
+                                .isEmpty()
+                ? Stream.of(Finding.warning(
+                        FindingKind.GENERATOR_LAG,
+                        "schedule lag of the load generator: {lagNs:ns} at p99, of a response time of"
+                                + " {responseNs:ns}; the transport did not cause it",
+                        lagNs,
+                        responseNs))
+                : Stream.empty();
     }
 
     private static Stream<Finding> counters(final Run run, final Row row) {

@@ -3,6 +3,7 @@ package io.fizeau.results.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,16 +60,32 @@ class DiagnosisTest {
             SUSTAINED, LOSS, RTT=2e7 MEDIAN_LATENCY=2e7 TAIL_LATENCY=5e7 LINK_DROPS=0.02 RETRANSMISSIONS=0.02
             SUSTAINED, OFFERED_RATE, MEDIAN_LATENCY=2e4
             SUSTAINED, UNKNOWN, MEDIAN_LATENCY=5e6
+            # A tail far above the median needs its own cause.
+            SUSTAINED, OFFERED_RATE, MEDIAN_LATENCY=2e4 TAIL_LATENCY=9e4
+            SUSTAINED, UNKNOWN, MEDIAN_LATENCY=2e4 TAIL_LATENCY=4.5e6
+            SUSTAINED, LINK_DELAY, RTT=2e6 MEDIAN_LATENCY=2.2e6 TAIL_LATENCY=3e6
+            SUSTAINED, LINK_RATE, RTT=2e6 MEDIAN_LATENCY=2.2e6 TAIL_LATENCY=8e7 QUEUE_DELAY=2e7
+            SUSTAINED, UNKNOWN, RTT=2e6 MEDIAN_LATENCY=2.2e6 TAIL_LATENCY=8e7 QUEUE_DELAY=1e6
+            SUSTAINED, RECEIVER, SERVER_BUSY=0.9 MEDIAN_LATENCY=5e5 TAIL_LATENCY=3e6
+            SUSTAINED, UNKNOWN, SERVER_BUSY=0.9 MEDIAN_LATENCY=5e5 TAIL_LATENCY=1e8
+            # The socket overflows while the handler sleeps, or with each large message.
+            SUSTAINED, UNKNOWN, MEDIAN_LATENCY=2e4 TAIL_LATENCY=3e8 SOCKET_DROPS=0.03 RETRANSMISSIONS=0.01
+            SUSTAINED, LOSS, MEDIAN_LATENCY=2e4 TAIL_LATENCY=3e7 SOCKET_DROPS=0.03 RETRANSMISSIONS=0.01 PACKETS=200
             # As on macOS.
             SUSTAINED, UNKNOWN, MEDIAN_LATENCY=2e4 CLIENT_BUSY=NaN
             """)
     void shouldNameTheBottleneckThatTheCountersShow(Load load, Bottleneck expected, String counters) {
         Map<Counter, Double> values = new EnumMap<>(Counter.class);
+        TailLatency tail = TailLatency.NONE;
         for (String pair : (DEFAULTS + counters).split(" ", -1)) {
             String[] parts = pair.split("=", 2);
-            values.put(Counter.valueOf(parts[0]), Double.valueOf(parts[1]));
+            if (parts[0].equals("TAIL_LATENCY")) {
+                tail = new TailLatency("p99", Double.parseDouble(parts[1]), Double.NaN, List.of());
+            } else {
+                values.put(Counter.valueOf(parts[0]), Double.valueOf(parts[1]));
+            }
         }
-        assertThat(Diagnosis.of(new Evidence(load, load == Load.SUSTAINED, values))
+        assertThat(Diagnosis.of(new Evidence(load, tail, values))
                         .bottleneck())
                 .isEqualTo(expected);
     }

@@ -29,7 +29,7 @@ class RequestRulesTest {
             Load load, double clientBusy, double serverCpuUs, double unloadedUs, double rttUs, Bottleneck expected) {
         Evidence evidence = new Evidence(
                 load,
-                false,
+                TailLatency.NONE,
                 Map.of(
                         Counter.MESSAGE_INTERVAL,
                         100e3,
@@ -56,7 +56,7 @@ class RequestRulesTest {
     void shouldNotTakeRareSlowRequestsForAQueue() {
         Evidence evidence = new Evidence(
                 Load.SATURATING,
-                false,
+                TailLatency.NONE,
                 Map.of(
                         Counter.MESSAGE_INTERVAL,
                         1.18e6,
@@ -77,7 +77,7 @@ class RequestRulesTest {
     void shouldNotTakeTheWakeUpsOfABlockingClientForSaturation(double clientBusy, double wakeUps, Bottleneck expected) {
         Evidence evidence = new Evidence(
                 Load.SATURATING,
-                false,
+                TailLatency.NONE,
                 Map.of(
                         Counter.MESSAGE_INTERVAL,
                         25e3,

@@ -116,26 +116,20 @@ class ValidityRulesTest {
 
     @Test
     void shouldAttributeScheduleLagToLoadGenerator() {
-        builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000, 11_000);
-        assertThat(firstRowValidity().warnings()).singleElement().asString().contains("schedule lag", "11.0 us at p99");
-
-        builder.openLoop(1, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000)
-                .openLoop(2, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000);
-        assertThat(firstRowValidity().warnings()).as("one of three forks").isEmpty();
+        builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000, 70_000);
+        assertThat(firstRowValidity().warnings()).singleElement().asString().contains("schedule lag", "70.0 us at p99");
     }
 
     @Test
-    void shouldUseMaxScheduleLagIfThereIsNoP99() {
-        builder.openLoop(0, "tcp-nio", "10k", 500, 500, 0, 9_000, 100_000, -12_000);
-        assertThat(firstRowValidity().warnings()).singleElement().asString().contains("12.0 us at max");
-        builder.openLoop(1, "tcp-nio", "10k", 500, 500, 0, 9_000, 100_000, 11_000);
-        assertThat(firstRowValidity().warnings()).singleElement().asString().contains("12.0 us at max in 2 of 2");
+    void shouldNotBlameScheduleLagThatCannotExplainTheTail() {
+        builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 100_000, 30_000);
+        assertThat(firstRowValidity().findings()).isEmpty();
     }
 
     @Test
     void shouldIgnoreNegligibleScheduleLag() {
-        builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 30_000, 9_000);
-        assertThat(firstRowValidity().isValid()).isTrue();
+        builder.openLoop(0, "tcp-nio", "10k", 10_000, 10_000, 0, 9_000, 12_000, 9_000);
+        assertThat(firstRowValidity().findings()).isEmpty();
     }
 
     @Test

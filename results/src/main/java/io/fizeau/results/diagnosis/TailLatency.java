@@ -1,0 +1,72 @@
+package io.fizeau.results.diagnosis;
+
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.run.DisturbanceKind;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Samples;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+
+/**
+ * The percentile above the median that a diagnosis has to explain. Immutable.
+ *
+ * @param name the ID of its metric.
+ * @param valueNs the value that the row prints; NaN if there is none.
+ * @param scheduleLagNs the same percentile of the schedule lag; NaN in a closed loop.
+ * @param forks the forks whose messages it covers.
+ */
+record TailLatency(String name, double valueNs, double scheduleLagNs, List<ForkResult> forks) {
+    /** Stands for any other metric. */
+    static final TailLatency NONE = new TailLatency("", Double.NaN, Double.NaN, List.of());
+
+    static TailLatency of(final Row row, final Metric metric) {
+        final String id = metric.id();
+        if (!(Metrics.percentOf(id) > 50)) {
+            return NONE;
+        }
+        final Metric lag = Metrics.percentile("scheduleLag:" + id.substring(id.lastIndexOf(':') + 1));
+        return new TailLatency(
+                id, RowMetrics.value(row, metric).value(), RowMetrics.value(row, lag).value(), row.successfulForks());
+    }
+
+    boolean isPresent() {
+        return valueNs > 0;
+    }
+
+    /** Returns the fraction of the messages that lie beyond it. The maximum counts as one message. */
+    double fraction() {
+        final double percent = Metrics.percentOf(name);
+        return percent < 100 ? (100 - percent) / 100 : 1.0 / Math.max(1, messageCount());
+    }
+
+    long messageCount() {
+        return samples().stream().mapToLong(Samples::count).sum();
+    }
+
+    /** Returns the latencies of each fork's messages. */
+    List<Samples> samples() {
+        return forks.stream()
+                .map(ForkResult::latencies)
+                .map(latencies -> latencies.samples(latencies.logs().containsKey("response") ? "response" : "service"))
+                .toList();
+    }
+
+    /** Summarises the durations of the disturbances of a kind that lasted longer than a limit. */
+    LongSummaryStatistics disturbances(final DisturbanceKind kind, final double minNs) {
+        return forks.stream()
+                .flatMap(fork -> fork.latencies().disturbancesNs(kind).stream())
+                .mapToLong(Long::longValue)
+                .filter(durationNs -> durationNs > minNs)
+                .summaryStatistics();
+    }
+
+    /** Returns the host's part of the stalled time, from 0 to 1. */
+    double hostFractionOfStalls() {
+        return forks.stream().mapToDouble(HostStalls::fraction).filter(Double::isFinite).sum()
+                / forks.stream().mapToDouble(StallMetrics::fraction).filter(Double::isFinite).sum();
+    }
+}
