@@ -9,5 +9,11 @@ public enum Relief {
     /** The time to wake a blocked thread. */
     WAKE_UPS,
     /** The kernel's work per message. */
-    SYSTEM_CALLS
+    SYSTEM_CALLS,
+    /** The wait of a small message for further ones, as in Nagle's algorithm. */
+    COALESCING,
+    /** The splitting of a message that exceeds the option's value in bytes. */
+    FRAGMENTATION,
+    /** The back pressure of one subscriber on the others. */
+    SLOW_SUBSCRIBER
 }

@@ -48,7 +48,8 @@ public final class StandardOptions {
                 defaultBytes,
                 minBytes,
                 maxBytes,
-                "max length of a datagram or fragment, without IP and UDP headers; use the same value on both sides");
+                "max length of a datagram or fragment, without IP and UDP headers; use the same value on both sides")
+                .relieving(Relief.FRAGMENTATION);
     }
 
     /** Returns the option {@code sendBuffer}: SO_SNDBUF in bytes, where 0 selects the system default. */

@@ -74,7 +74,8 @@ public final class AeronUdp extends AeronTransport {
             "fc",
             GroupFlowControl.class,
             GroupFlowControl.MIN,
-            "with group: the sender follows its slowest or its fastest receiver; max is not reliable");
+            "with group: the sender follows its slowest or its fastest receiver; max is not reliable")
+            .relieving(Relief.SLOW_SUBSCRIBER, GroupFlowControl.MAX);
     private static final Option<Boolean> RELIABLE = Option.flag(
             "reliable",
             true,

@@ -58,7 +58,7 @@ public record SocketOptions(
 
     /** TCP_NODELAY. */
     public static final Option<Boolean> NO_DELAY =
-            Option.flag("noDelay", true, "TCP_NODELAY: disables Nagle's algorithm");
+            Option.flag("noDelay", true, "TCP_NODELAY: disables Nagle's algorithm").relieving(Relief.COALESCING, true);
 
     /** SO_SNDBUF. */
     public static final Option<Integer> SEND_BUFFER =

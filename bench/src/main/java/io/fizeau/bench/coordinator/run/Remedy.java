@@ -11,6 +11,7 @@ import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Counter;
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
@@ -29,9 +30,14 @@ import java.util.stream.Stream;
  *
  * @param text the change as a user writes it.
  * @param params the parameters of the row that it replaces.
+ * @param testsDiagnosis whether it follows from the bottleneck, and not from a setting that no counter can blame.
  */
-record Remedy(String text, Map<String, String> params) {
-    static final int MAX_TRIALS = 2;
+record Remedy(String text, Map<String, String> params, boolean testsDiagnosis) {
+    private static final int MAX_DIAGNOSIS_TRIALS = 2;
+    static final int MAX_TRIALS = MAX_DIAGNOSIS_TRIALS + 1;
+
+    /** What a transport's header may take of a fragment. */
+    private static final int FRAGMENT_HEADER_BYTES = 32;
 
     /** The large step shows the next bottleneck. The small one follows if that overshoots, as a window that overflows a queue does. */
     private static final List<Integer> FACTORS = List.of(8, 2);
@@ -56,10 +62,33 @@ record Remedy(String text, Map<String, String> params) {
                 value(row, Counter.SOCKET_DROPS) > value(row, Counter.LINK_DROPS)
                         ? declared(transport, effective, Relief.SOCKET_DROPS)
                         : Stream.empty();
+            case RECEIVER ->
+                Diagnosis.waitsForSubscriber(row)
+                        ? declared(transport, effective, Relief.SLOW_SUBSCRIBER)
+                        : Stream.empty();
             case SYSTEM_CALLS -> batching(row, transport, effective);
             default -> Stream.empty();
         };
-        return remedies.distinct().limit(MAX_TRIALS).toList();
+        final Stream<Remedy> ofSettings = Stream.concat(
+                        declared(transport, effective, Relief.COALESCING), largerFragments(row, transport, effective))
+                .limit(1)
+                .map(remedy -> new Remedy(remedy.text, remedy.params, false));
+        return Stream.concat(remedies.distinct().limit(MAX_DIAGNOSIS_TRIALS), ofSettings)
+                .toList();
+    }
+
+    private static Stream<Remedy> largerFragments(
+            final Row row, final ConfiguredTransport transport, final Map<String, String> effective) {
+        final double frameBytes = row.key().number(Params.MESSAGE_BYTES) + FRAGMENT_HEADER_BYTES;
+        for (final Option<?> option : options(transport)) {
+            final String current = effective.getOrDefault(option.name(), option.defaultText());
+            if (option.remedy(Relief.FRAGMENTATION, current, 2).isPresent()
+                    && option.parse(current) instanceof Integer fragmentBytes
+                    && fragmentBytes < frameBytes) {
+                return declared(transport, effective, Relief.FRAGMENTATION);
+            }
+        }
+        return Stream.empty();
     }
 
     private static double value(final Row row, final Counter counter) {
@@ -74,7 +103,7 @@ record Remedy(String text, Map<String, String> params) {
                         && !row.key().param(name).equals("off")
                         && value(row, Counter.MESSAGE_INTERVAL)
                                 > NumberParser.durationNs(row.key().param(Params.RTO_MIN))
-                ? Stream.of(new Remedy("-p " + name + "=off", Map.of(name, "off")))
+                ? Stream.of(new Remedy("-p " + name + "=off", Map.of(name, "off"), true))
                 : Stream.empty();
     }
 
@@ -121,12 +150,13 @@ record Remedy(String text, Map<String, String> params) {
                     options(transport),
                     spec.transport().options());
             transport.transport().guarantees(settings);
+            transport.transport().groupSupport(settings);
             transport.transport().effectiveSettings(settings);
         } catch (final TransportException rejected) {
             return Stream.empty();
         }
         return values.isEmpty()
                 ? Stream.empty()
-                : Stream.of(new Remedy(text.toString(), Map.of(Params.TRANSPORT, spec.text())));
+                : Stream.of(new Remedy(text.toString(), Map.of(Params.TRANSPORT, spec.text()), true));
     }
 }

@@ -16,12 +16,15 @@ import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.RemedyTrial;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.TrialOutcome;
+import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Finding;
@@ -58,13 +61,14 @@ final class RemedyTrials {
     boolean run() {
         folder.writeTrials(trials);
         final Run run = folder.reader().readResult();
+        final RunEvaluation evaluation = RunEvaluation.of(run);
         final List<PlannedRow> queue = new ArrayList<>();
         rows.rows()
                 .forEach(row ->
-                        queue.addAll(Collections.nCopies(remedies(run, row).size(), row)));
+                        queue.addAll(Collections.nCopies(remedies(evaluation, row).size(), row)));
         for (final PlannedRow planned : rows.rows()) {
             final RowKey key = new RowKey(planned.benchmark(), planned.params());
-            for (final Remedy remedy : remedies(run, planned)) {
+            for (final Remedy remedy : remedies(evaluation, planned)) {
                 final Optional<RunFolder> measured = pipeline.run(
                         plan(planned, remedy),
                         run.transportName(key.transport()) + " with " + remedy.text(),
@@ -74,7 +78,7 @@ final class RemedyTrials {
                     return false;
                 }
                 final RemedyTrial trial =
-                        summarize(key, bottleneck(run.row(key).orElseThrow()), remedy, measured.get());
+                        summarize(key, bottleneck(evaluation, run.row(key).orElseThrow()), remedy, measured.get());
                 trials.add(trial);
                 folder.writeTrials(trials);
                 if (trial.outcome() == TrialOutcome.GAIN) {
@@ -86,14 +90,14 @@ final class RemedyTrials {
         return true;
     }
 
-    private List<Remedy> remedies(final Run run, final PlannedRow planned) {
-        return run.row(new RowKey(planned.benchmark(), planned.params()))
-                .map(row -> Remedy.of(row, bottleneck(row), rows.transport(planned)))
+    private List<Remedy> remedies(final RunEvaluation evaluation, final PlannedRow planned) {
+        return evaluation.run().row(new RowKey(planned.benchmark(), planned.params()))
+                .map(row -> Remedy.of(row, bottleneck(evaluation, row), rows.transport(planned)))
                 .orElse(List.of());
     }
 
-    private static Bottleneck bottleneck(final Row row) {
-        return Diagnosis.of(row).map(Diagnosis::bottleneck).orElse(Bottleneck.UNKNOWN);
+    private static Bottleneck bottleneck(final RunEvaluation evaluation, final Row row) {
+        return evaluation.diagnosis(row).map(Diagnosis::bottleneck).orElse(Bottleneck.UNKNOWN);
     }
 
     /** Returns the rounds of a trial, given those of its row. */
@@ -119,13 +123,9 @@ final class RemedyTrials {
                 .filter(member -> !member.key().equals(key))
                 .findFirst()
                 .orElseThrow();
-        final Bottleneck next = Diagnosis.of(changed.row()).orElseThrow().bottleneck();
-        // The diagnosis of a latency explains the median. Only loss can be about the tail.
-        final Optional<MetricComparison> comparison = evaluation.comparison(
-                changed,
-                scenario.suite().messageLatency() && bottleneck != Bottleneck.LOSS
-                        ? Metrics.P50
-                        : evaluation.leadMetric(scenario));
+        final Metric metric = judgedMetric(evaluation, changed, bottleneck, remedy);
+        final Bottleneck next = Diagnosis.of(changed.row(), metric).orElseThrow().bottleneck();
+        final Optional<MetricComparison> comparison = evaluation.comparison(changed, metric);
         final Validity validity = evaluation.validity(changed);
         final TrialOutcome outcome;
         final String text;
@@ -141,6 +141,7 @@ final class RemedyTrials {
                 && comparison.filter(found -> found.verdict().isTested()).isPresent()) {
             outcome = outcome(comparison.get(), next != bottleneck && next != Bottleneck.UNKNOWN);
             text = (outcome == TrialOutcome.NO_GAIN ? "no relevant gain, " : "")
+                    + (metric.equals(Metrics.P99) ? "p99 " : "")
                     + comparison.get().outcomeText();
         } else {
             outcome = TrialOutcome.UNDECIDED;
@@ -156,11 +157,38 @@ final class RemedyTrials {
                 key.benchmark(),
                 key.params(),
                 remedy.text(),
-                outcome,
-                outcome == TrialOutcome.GAIN && next != Bottleneck.UNKNOWN
-                        ? text + (next == bottleneck ? ", still" : ", then") + " limited by " + next.label()
-                        : text,
+                remedy.testsDiagnosis() || outcome == TrialOutcome.GAIN ? outcome : TrialOutcome.UNRELATED,
+                text + (outcome == TrialOutcome.GAIN ? nextText(bottleneck, next) : "") + gapsText(changed.row()),
                 folder.path().relativize(trialFolder.path()).toString());
+    }
+
+    /** Of the bottlenecks that have a remedy, only loss is about the tail. Another setting may also help only the tail. */
+    private static Metric judgedMetric(
+            final RunEvaluation trial, final ScenarioMember changed, final Bottleneck bottleneck, final Remedy remedy) {
+        final Scenario scenario = trial.scenario(changed.key());
+        final Metric lead = trial.leadMetric(scenario);
+        final boolean isAboutLead = remedy.testsDiagnosis()
+                ? bottleneck == Bottleneck.LOSS
+                : trial.comparison(changed, lead)
+                        .filter(comparison -> comparison.verdict() == Verdict.BETTER)
+                        .isPresent();
+        return isAboutLead || !scenario.suite().messageLatency() ? lead : Metrics.P50;
+    }
+
+    private static String nextText(final Bottleneck before, final Bottleneck after) {
+        return after == Bottleneck.UNKNOWN
+                ? ""
+                : (after == before ? ", still" : ", then") + " limited by " + after.label();
+    }
+
+    /** Returns what it costs a subscriber that the sender does not wait for it. */
+    private static String gapsText(final Row row) {
+        final long gaps = Math.round(RowMetrics.value(row, Metrics.SUBSCRIBER_GAPS).value());
+        final long lost = Math.round(RowMetrics.value(row, Metrics.SUBSCRIBER_LOST).value());
+        return gaps == 0
+                ? ""
+                : "; the bad subscriber lost " + NumberFormats.pluralize(lost, "message") + " in "
+                        + NumberFormats.pluralize(gaps, "gap");
     }
 
     /** A small gain confirms a diagnosis only if it ends at the next bottleneck. */

@@ -28,8 +28,8 @@ final class FanOutMetrics {
 
     static final Metric BAD_RATE = Metric.descriptive("bad:rate", "1/s");
     static final Metric BAD_BACKLOG = count("bad:backlog");
-    static final Metric BAD_LOST = count("bad:lost");
-    static final Metric BAD_GAPS = count("bad:gaps");
+    static final Metric BAD_LOST = Metrics.SUBSCRIBER_LOST;
+    static final Metric BAD_GAPS = Metrics.SUBSCRIBER_GAPS;
     static final Metric BAD_DISCONNECTS = count("bad:disconnects");
     static final Metric BAD_SILENCE = Metric.descriptive("bad:maxSilence", "ns").withAggregation(Aggregation.MAX);
 
