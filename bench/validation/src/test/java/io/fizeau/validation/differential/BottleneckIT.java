@@ -7,7 +7,12 @@ import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.core.simple.SimpleTransport;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.validation.fault.FaultPlugin;
+import io.fizeau.validation.fault.FullGcAgent;
+import io.fizeau.validation.fault.PauseFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +36,12 @@ class BottleneckIT extends DifferentialCases {
     @Override
     Map<String, Executable> fixedCases() {
         return Map.of(
+                "size-mix",
+                this::checkSizeMix,
+                "server-gc",
+                this::checkServerGc,
+                "stalling-service",
+                this::checkStallingService,
                 "slow-reader",
                 () -> check(
                         Bottleneck.RECEIVER,
@@ -107,6 +118,35 @@ class BottleneckIT extends DifferentialCases {
         }
     }
 
+    private void checkSizeMix() throws Exception {
+        Diagnosis diagnosis = openLoop(
+                        "--rates 200 --sizes 64@95%+64KiB@5% --impair delay=1ms:rate=20mbit:queue=1m -- -w 2s -r 8s")
+                .diagnosis();
+        assertThat(diagnosis.bottleneck()).isEqualTo(Bottleneck.LINK_RATE);
+    }
+
+    private void checkServerGc() throws Exception {
+        Path log = home.resolve("pauses.txt");
+        CommandResult result = openLoop("--jvm-args=" + FullGcAgent.jvmOption(140, 4_000, log) + " -- -r 12s");
+        assertThat(result.text()).containsPattern("limited by GC pauses: p99: \\d GC pauses in the server, up to");
+        double expectedNs = TailsIT.impliedP99Ns(PauseFile.read(log), 4_000);
+        assertBetween(result.value("p99"), 0.7 * expectedNs, 1.3 * expectedNs);
+        assertThat(result.secondary(StallMetrics.MAX)).isLessThan(expectedNs / 2);
+    }
+
+    /** No counter shows why the server stops for 5 ms. */
+    private void checkStallingService() throws Exception {
+        Diagnosis diagnosis =
+                openLoop("--rates 10k -- -r 5s -p service=stall:5ms/100ms").diagnosis();
+        assertThat(diagnosis.bottleneck()).isEqualTo(Bottleneck.UNKNOWN);
+    }
+
+    private CommandResult openLoop(String options) throws Exception {
+        CommandResult result = fizeau("run --suites openloop --transports tcp-nio %s", options);
+        System.out.println("  " + result.diagnosis().text());
+        return result;
+    }
+
     private void checkLoss(SplittableRandom random, String transport, long bytes) throws Exception {
         String link = " --impair loss=" + draw(random, 2, 5) + "%:delay=" + draw(random, 3, 20)
                 + "ms:rate=200mbit:queue=2m" + ON_LINK;
@@ -169,9 +209,11 @@ class BottleneckIT extends DifferentialCases {
     private void check(Bottleneck planted, String suite, String spec, long bytes, String options) throws Exception {
         String plugins = (spec.startsWith(PLUGIN) ? " --plugin " + templateJar() : "")
                 + (spec.contains("+fault") ? " --plugin " + faultJar() : "");
-        Diagnosis diagnosis = fizeau(
-                        "run --suites %s --transports %s --sizes %s%s%s", suite, spec, bytes, plugins, options)
-                .diagnosis();
+        Row row = fizeau("run --suites %s --transports %s --sizes %s%s%s", suite, spec, bytes, plugins, options)
+                .row();
+        // Only loss is planted in the tail. The other tails are those of this host.
+        Diagnosis diagnosis = Diagnosis.of(row, planted == Bottleneck.LOSS ? Metrics.P99 : Metrics.P50)
+                .orElseThrow();
         System.out.println("  planted " + planted.label() + "; " + diagnosis.text());
         if (diagnosis.bottleneck() == Bottleneck.UNKNOWN) {
             CommandResult.refuse("unknown");
@@ -213,9 +255,5 @@ class BottleneckIT extends DifferentialCases {
 
     private static long draw(SplittableRandom random, double min, double max) {
         return Math.round(logUniform(random, min, max));
-    }
-
-    private static String oneOf(SplittableRandom random, String... choices) {
-        return choices[random.nextInt(choices.length)];
     }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
- * What a user gets from one round of a command.
+ * What a user gets from a command.
  *
  * @param text the plan and the result.
  * @param table the output of {@code show --format json}.
@@ -41,12 +42,12 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
         Path home = Files.createTempDirectory(directory, "home");
         Files.createSymbolicLink(
                 home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
-        String command = commandLine.replaceFirst(" ", " --rounds 1 --skip-tck ");
+        String command = commandLine.replaceFirst(" ", " --skip-tck ");
         System.out.println("  ./fizeau " + command.replaceAll("\\S*[?&]\\S*", "'$0'"));
         String text = execute(home, command.split(" ", -1));
         try (Stream<Path> files = Files.walk(home)) {
             Path folder = files.filter(file -> file.endsWith("manifest.json"))
-                    .findFirst()
+                    .min(Comparator.comparingInt(Path::getNameCount))
                     .orElseThrow(() -> new AssertionError(text))
                     .getParent();
             return new CommandResult(
@@ -60,6 +61,11 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
     /** Selects the first row with a parameter value, instead of the first of all. */
     CommandResult where(String param, String value) {
         return new CommandResult(folder, text, table, Map.of(param, value));
+    }
+
+    /** Returns the selected row. */
+    Row row() {
+        return row(RunReader.read(folder));
     }
 
     private Row row(Run run) {
@@ -108,7 +114,7 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
 
     /** Returns the diagnosis of the only row. */
     Diagnosis diagnosis() {
-        return Diagnosis.of(row(RunReader.read(folder))).orElseThrow();
+        return Diagnosis.of(row()).orElseThrow();
     }
 
     /** Returns the text of a finding of the only row. */

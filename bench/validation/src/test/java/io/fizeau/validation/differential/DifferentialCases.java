@@ -90,10 +90,10 @@ abstract class DifferentialCases {
         }
     }
 
-    /** Runs a command line, in which {@code %s} stands for a value. */
+    /** Runs one round of a command line, in which {@code %s} stands for a value. */
     @SuppressWarnings("AnnotateFormatMethod") // the annotation is not a dependency
     final CommandResult fizeau(String format, Object... values) throws Exception {
-        return CommandResult.of(home, format.formatted(values));
+        return CommandResult.of(home, format.formatted(values).replaceFirst(" ", " --rounds 1 "));
     }
 
     /** Returns whether a link needs at most half the message rate that a transport reaches on loopback. */
@@ -104,6 +104,10 @@ abstract class DifferentialCases {
                         < fizeau("run --suites throughput --transports %s --sizes %s", transport, messageBytes)
                                         .value("throughput")
                                 / 2;
+    }
+
+    static String oneOf(SplittableRandom random, String... choices) {
+        return choices[random.nextInt(choices.length)];
     }
 
     static double logUniform(SplittableRandom random, double min, double max) {

@@ -29,7 +29,15 @@ class FanOutIT extends DifferentialCases {
 
     @Override
     Map<String, Executable> fixedCases() {
-        return Map.of("overload", this::checkOverload, "distant-duplicates", this::checkDistantDuplicates);
+        return Map.of("overload", this::checkOverload, "distant-duplicates", this::checkDistantDuplicates, "slow-subscriber-remedy", this::checkRemedy);
+    }
+
+    private void checkRemedy() throws Exception {
+        CommandResult result = fizeau(
+                "run --suites fanout --transports aeron-udp?group=multicast --why -- -w 1s -r 3s -p subscribers=3 -p slowSubscriber=700");
+        assertThat(result.text().replaceAll("\\s+", " "))
+                .containsPattern("with fc=max: .*the bad subscriber lost \\S+ messages in \\d+ gap")
+                .doesNotContain("--flamegraph");
     }
 
     /** A subscriber that is not slow must not excuse the saturation of the link. */

@@ -7,6 +7,7 @@ import io.fizeau.core.layer.TransformSource;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Guarantees;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -29,6 +30,9 @@ public final class FaultLayer implements TransformLayer {
     private static final Option<Boolean> IN_RECEIVER =
             Option.flag("receiver", false, "pause in the server's receives instead");
 
+    private static final Option<String> LOG =
+            Option.text("log", "", "a file that gets the duration of each pause in nanoseconds, one per line");
+
     /** Creates the layer; called by the service loader. */
     public FaultLayer() {}
 
@@ -44,7 +48,7 @@ public final class FaultLayer implements TransformLayer {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(ACTION, PAUSE_US, PERIOD_US, IN_RECEIVER);
+        return List.of(ACTION, PAUSE_US, PERIOD_US, IN_RECEIVER, LOG);
     }
 
     @Override
@@ -63,10 +67,12 @@ public final class FaultLayer implements TransformLayer {
         private final long pauseNs;
         private final long periodNs;
         private final boolean isInReceiver;
+        private final String log;
         private long lastPauseStartNs = System.nanoTime(); // written by the pausing thread
 
         Injector(final Settings settings) {
             isInReceiver = settings.get(IN_RECEIVER);
+            log = settings.get(LOG);
             action = settings.get(ACTION);
             pauseNs = settings.get(PAUSE_US) * 1_000L;
             periodNs = settings.get(PERIOD_US) * 1_000L;
@@ -102,6 +108,9 @@ public final class FaultLayer implements TransformLayer {
                 if (action == FaultAction.SLEEP) {
                     LockSupport.parkNanos(pauseNs - elapsedNs);
                 }
+            }
+            if (!log.isEmpty()) {
+                PauseFile.append(Path.of(log), System.nanoTime() - lastPauseStartNs);
             }
         }
     }

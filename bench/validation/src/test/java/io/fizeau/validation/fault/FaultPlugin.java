@@ -22,6 +22,7 @@ public final class FaultPlugin implements AutoCloseable {
                 copy(type);
             }
         }
+        copy(PauseFile.class);
         Files.write(
                 newFile("META-INF/services/" + Layer.class.getName()),
                 layers.stream().map(Class::getName).toList());
