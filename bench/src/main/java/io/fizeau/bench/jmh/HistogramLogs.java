@@ -1,6 +1,5 @@
 package io.fizeau.bench.jmh;
 
-import java.util.HashMap;
 import io.fizeau.bench.common.latency.Disturbance;
 import io.fizeau.bench.common.latency.LatencyBin;
 import io.fizeau.bench.common.latency.LatencyDistribution;
@@ -13,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,8 @@ final class HistogramLogs {
                 final List<Histogram> histograms =
                         intervals.computeIfAbsent(entry.getKey(), label -> new ArrayList<>());
                 histograms.add(interval);
-                final LatencyDistribution total = totals.merge(entry.getKey(), entry.getValue(), LatencyDistribution::merge);
+                final LatencyDistribution total =
+                        totals.merge(entry.getKey(), entry.getValue(), LatencyDistribution::merge);
                 AtomicFile.write(logFile(entry.getKey()), formatLog(entry.getKey(), histograms, total));
             }
             addTimeline(metrics, disturbances);

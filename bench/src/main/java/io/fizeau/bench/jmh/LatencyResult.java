@@ -1,9 +1,9 @@
 package io.fizeau.bench.jmh;
 
-import java.util.Arrays;
-import io.fizeau.results.metric.Percentile;
 import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.results.metric.Percentile;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import org.openjdk.jmh.results.AggregationPolicy;
@@ -56,8 +56,12 @@ public final class LatencyResult extends Result<LatencyResult> {
             results.add(derivativeResult(percentileName(percentile), (double) distribution.percentileNs(percentile)));
         }
         results.add(derivativeResult("max", (double) distribution.maxNs()));
-        final double supported = Arrays.stream(PERCENTILES).takeWhile(distribution::isSupported).max().orElse(0);
-        results.add(new ScalarDerivativeResult(label + ':' + Percentile.SUPPORTED, supported, "%", AggregationPolicy.MIN));
+        final double supported = Arrays.stream(PERCENTILES)
+                .takeWhile(distribution::isSupported)
+                .max()
+                .orElse(0);
+        results.add(
+                new ScalarDerivativeResult(label + ':' + Percentile.SUPPORTED, supported, "%", AggregationPolicy.MIN));
         return results;
     }
 

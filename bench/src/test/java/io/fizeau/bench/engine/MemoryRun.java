@@ -73,7 +73,8 @@ final class MemoryRun implements RunWriter {
         RowKey key = new RowKey(row.benchmark(), row.params());
         double score =
                 Objects.requireNonNull(outcome.result()).getPrimaryResult().getScore();
-        JmhMetric primary = new JmhMetric(score, 0, Map.of(), "ns/op", List.of(new ForkData(List.of(score), List.of())));
+        JmhMetric primary =
+                new JmhMetric(score, 0, Map.of(), "ns/op", List.of(new ForkData(List.of(score), List.of())));
         JmhResult result =
                 new JmhResult(row.benchmark(), "avgt", 1, "", Map.of(), primary, Map.of(), Map.of(), Map.of());
         ForkEntry entry = new ForkEntry(forkCount++, round, "", key, true, "", outcome.notes(), List.of());

@@ -3,7 +3,6 @@ package io.fizeau.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.run.CorruptLogException;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;

@@ -44,11 +44,11 @@ public final class StandardOptions {
     /** Returns the option {@code mtu}: the maximum length of a datagram or fragment in bytes, without IP and UDP headers. */
     public static Option<Integer> mtu(final int defaultBytes, final int minBytes, final int maxBytes) {
         return Option.bytes(
-                "mtu",
-                defaultBytes,
-                minBytes,
-                maxBytes,
-                "max length of a datagram or fragment, without IP and UDP headers; use the same value on both sides")
+                        "mtu",
+                        defaultBytes,
+                        minBytes,
+                        maxBytes,
+                        "max length of a datagram or fragment, without IP and UDP headers; use the same value on both sides")
                 .relieving(Relief.FRAGMENTATION);
     }
 

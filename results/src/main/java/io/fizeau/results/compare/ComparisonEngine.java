@@ -1,29 +1,27 @@
 package io.fizeau.results.compare;
 
-import java.util.function.DoubleFunction;
-import io.fizeau.results.metric.MergedPercentile;
-import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.run.Samples;
-import io.fizeau.results.metric.StallMetrics;
-import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.StallRule;
+import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.stats.RatioEstimate;
-import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.FindingKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,8 +31,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -74,18 +72,25 @@ final class ComparisonEngine {
             }
         }
         final double alpha = significance / (isFamily ? familySize(estimates) : 1);
-        return estimates.stream().map(estimate -> estimate.tested(alpha, isFamily)).toList();
+        return estimates.stream()
+                .map(estimate -> estimate.tested(alpha, isFamily))
+                .toList();
     }
 
     /** A comparison before its test, whose level depends on the others. */
-    private record Estimate(RowPairing pairing, MetricComparison comparison, DoubleFunction<RatioEstimate> ratioAtLevel) {
+    private record Estimate(
+            RowPairing pairing, MetricComparison comparison, DoubleFunction<RatioEstimate> ratioAtLevel) {
         MetricComparison tested(final double alpha, final boolean isFamily) {
-            return comparison.tested(ratioAtLevel.apply(1 - alpha).withMinHalfWidth(relativeResolution(pairing, comparison)), alpha, isFamily);
+            return comparison.tested(
+                    ratioAtLevel.apply(1 - alpha).withMinHalfWidth(relativeResolution(pairing, comparison)),
+                    alpha,
+                    isFamily);
         }
     }
 
     private static long familySize(final List<Estimate> estimates) {
-        final Map<Boolean, Long> sizes = estimates.stream().map(Estimate::comparison)
+        final Map<Boolean, Long> sizes = estimates.stream()
+                .map(Estimate::comparison)
                 .filter(estimate -> estimate.verdict().isTested())
                 .map(estimate -> estimate.metric().kind())
                 .collect(Collectors.partitioningBy(
@@ -105,7 +110,8 @@ final class ComparisonEngine {
     /** Returns the candidate's value of any metric, at the host's speed in the baseline's rounds of a sequential run. */
     static MetricValue scaledValue(final RowPairing pairing, final Metric metric) {
         return new ComparisonEngine(ComparisonDesign.SEQUENTIAL)
-                .estimate(pairing, metric, RunChecks.DEFAULT).comparison()
+                .estimate(pairing, metric, RunChecks.DEFAULT)
+                .comparison()
                 .value();
     }
 
@@ -152,9 +158,11 @@ final class ComparisonEngine {
                 pairing.key(),
                 metric,
                 checks,
-                hasMeans ? baseline.value.withGeometricMean(geometricMean(samples.baseline()) * hostFactor)
+                hasMeans
+                        ? baseline.value.withGeometricMean(geometricMean(samples.baseline()) * hostFactor)
                         : baseline.value,
-                hasMeans ? candidate
+                hasMeans
+                        ? candidate
                                 .value
                                 .withGeometricMean(geometricMean(samples.candidate()))
                                 .rescaled(hostFactor)
@@ -166,9 +174,12 @@ final class ComparisonEngine {
                 verdict,
                 false,
                 notes(pairing, baseline, candidate));
-        return new Estimate(pairing, comparison, hasRatio && !hasMeans
-                ? level -> candidate.merged(design).ratioTo(baseline.merged(design), ratio.pairs(), level)
-                : ratio::withConfidence);
+        return new Estimate(
+                pairing,
+                comparison,
+                hasRatio && !hasMeans
+                        ? level -> candidate.merged(design).ratioTo(baseline.merged(design), ratio.pairs(), level)
+                        : ratio::withConfidence);
     }
 
     private static boolean isTail(final Metric metric) {
@@ -322,7 +333,7 @@ final class ComparisonEngine {
 
         SideValues(final List<RunRow> runs, final Metric metric) {
             this.runs = runs;
- rowMetric = runs.isEmpty()
+            rowMetric = runs.isEmpty()
                     ? new RowMetric(metric, fork -> Double.NaN)
                     : RowMetrics.read(runs.get(0).row(), metric);
             for (final RunRow run : runs) {
@@ -398,7 +409,6 @@ final class ComparisonEngine {
             return value.uncertainty().isBias() && other.value.value() <= value.value();
         }
 
-
         boolean isCensored() {
             return rowMetric.forkMetric().isMedianCensored(forks);
         }
@@ -434,7 +444,8 @@ final class ComparisonEngine {
                 warnings.add("warm-up not settled");
             }
             if (value.isUncertain()) {
-                warnings.add(rowMetric.id() + " is uncertain: " + value.uncertainty().explanation());
+                warnings.add(
+                        rowMetric.id() + " is uncertain: " + value.uncertainty().explanation());
             }
             return warnings.stream();
         }

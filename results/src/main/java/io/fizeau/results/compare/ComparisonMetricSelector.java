@@ -1,10 +1,10 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
@@ -94,10 +94,7 @@ final class ComparisonMetricSelector {
         final Metric declared = Collections.min(declarations, Comparator.comparingDouble(Metric::floor));
         final Metric metric = declared.withThreshold(options.margin(declared.threshold()));
         if (metric.kind() != MetricKind.COUNTER) {
-            return Optional.of(
-                    isOptionalPercentile(metric, pairing)
-                            ? metric.withKind(MetricKind.TAIL)
-                            : metric);
+            return Optional.of(isOptionalPercentile(metric, pairing) ? metric.withKind(MetricKind.TAIL) : metric);
         }
         return switch (options.counterDirection(metric.label())) {
             case "higher" -> Optional.of(metric.withDirection(MetricDirection.HIGHER));

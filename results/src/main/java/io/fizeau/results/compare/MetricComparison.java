@@ -58,7 +58,8 @@ public record MetricComparison(
         final Verdict testVerdict =
                 verdict.isTested() || (looksForChanges && exceedsUncertainty(interval)) ? verdictOf(interval) : verdict;
         final boolean ranksDiffer = testVerdict == Verdict.INCONCLUSIVE
-                && !value.isMerged() && interval.pValue() >= testAlpha
+                && !value.isMerged()
+                && interval.pValue() >= testAlpha
                 && samples.ranks().pValue() < testAlpha;
         final Stream<String> rankNote = ranksDiffer
                 ? Stream.of(String.format(
@@ -108,8 +109,7 @@ public record MetricComparison(
     private Verdict verdictOf(final RatioEstimate interval) {
         final Verdict result = Verdict.of(interval, metric.better(), metric.threshold());
         final boolean isUnproven = result == Verdict.EQUIVALENT
-                ? Stream.of(value, baselineValue)
-                        .anyMatch(side -> side.isUncertain() || side.isLowerBound())
+                ? Stream.of(value, baselineValue).anyMatch(side -> side.isUncertain() || side.isLowerBound())
                 : (interval.ratio() < 1 ? value : baselineValue).isLowerBound();
         return isUnproven ? Verdict.INCONCLUSIVE : result;
     }
@@ -247,7 +247,9 @@ public record MetricComparison(
             return GateOutcome.REGRESSED;
         }
         return verdict.isTested()
-                        && !value.isLowerBound() && (verdict == Verdict.BETTER || !(value.isUncertain() || baselineValue.isUncertain())) && !isBeyondThreshold(ratio.low())
+                        && !value.isLowerBound()
+                        && (verdict == Verdict.BETTER || !(value.isUncertain() || baselineValue.isUncertain()))
+                        && !isBeyondThreshold(ratio.low())
                         && !isBeyondThreshold(ratio.high())
                 ? GateOutcome.PASSED
                 : GateOutcome.UNDECIDED;

@@ -1,9 +1,9 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
@@ -145,7 +145,8 @@ public final class RegressionGate {
             return comparison.verdict().explanation();
         }
         if (comparison.value().isUncertain() || comparison.baselineValue().isUncertain()) {
-            final MetricValue value = comparison.value().isUncertain() ? comparison.value() : comparison.baselineValue();
+            final MetricValue value =
+                    comparison.value().isUncertain() ? comparison.value() : comparison.baselineValue();
             return value.text() + " is uncertain: " + value.uncertainty().explanation();
         }
         return comparison.value().isLowerBound()

@@ -1,7 +1,7 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.JarMetrics;
+import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;

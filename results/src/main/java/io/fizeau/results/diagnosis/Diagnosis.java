@@ -50,12 +50,13 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                 .toList();
         final boolean isWithdrawn =
                 !trials.isEmpty() && trials.stream().allMatch(trial -> trial.outcome() == TrialOutcome.NO_GAIN);
-        return of(row, compared).map(diagnosis -> isWithdrawn
-                ? new Diagnosis(
-                        Bottleneck.UNKNOWN,
-                        "the diagnosis '" + diagnosis.bottleneck.label()
-                                + "' is withdrawn, because its remedy gained too little")
-                : diagnosis);
+        return of(row, compared)
+                .map(diagnosis -> isWithdrawn
+                        ? new Diagnosis(
+                                Bottleneck.UNKNOWN,
+                                "the diagnosis '" + diagnosis.bottleneck.label()
+                                        + "' is withdrawn, because its remedy gained too little")
+                        : diagnosis);
     }
 
     /**
@@ -66,7 +67,8 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
      */
     public static boolean isLimitedByBuffer(final Row row, final boolean setsWindow) {
         return row.suite()
-                .filter(suite -> isLimitedByBuffer(Evidence.of(row, suite, suite.primaryMetrics().get(0)), setsWindow))
+                .filter(suite -> isLimitedByBuffer(
+                        Evidence.of(row, suite, suite.primaryMetrics().get(0)), setsWindow))
                 .isPresent();
     }
 

@@ -30,7 +30,10 @@ record TailLatency(String name, double valueNs, double scheduleLagNs, List<ForkR
         }
         final Metric lag = Metrics.percentile("scheduleLag:" + id.substring(id.lastIndexOf(':') + 1));
         return new TailLatency(
-                id, RowMetrics.value(row, metric).value(), RowMetrics.value(row, lag).value(), row.successfulForks());
+                id,
+                RowMetrics.value(row, metric).value(),
+                RowMetrics.value(row, lag).value(),
+                row.successfulForks());
     }
 
     boolean isPresent() {
@@ -66,7 +69,13 @@ record TailLatency(String name, double valueNs, double scheduleLagNs, List<ForkR
 
     /** Returns the host's part of the stalled time, from 0 to 1. */
     double hostFractionOfStalls() {
-        return forks.stream().mapToDouble(HostStalls::fraction).filter(Double::isFinite).sum()
-                / forks.stream().mapToDouble(StallMetrics::fraction).filter(Double::isFinite).sum();
+        return forks.stream()
+                        .mapToDouble(HostStalls::fraction)
+                        .filter(Double::isFinite)
+                        .sum()
+                / forks.stream()
+                        .mapToDouble(StallMetrics::fraction)
+                        .filter(Double::isFinite)
+                        .sum();
     }
 }

@@ -79,7 +79,9 @@ final class TailRules {
                 .filter(kind -> delayedFraction(row, kind) > 0)
                 .sorted(Comparator.comparingDouble(kind -> -delayedFraction(row, kind)))
                 .toList();
-        if (!fillsTail(row, kinds.stream().mapToDouble(kind -> delayedFraction(row, kind)).sum())) {
+        if (!fillsTail(
+                row,
+                kinds.stream().mapToDouble(kind -> delayedFraction(row, kind)).sum())) {
             return Optional.empty();
         }
         return Optional.of(new Diagnosis(
@@ -116,7 +118,7 @@ final class TailRules {
         // Most hosts have stalls, so they must also account for half of the messages that were that slow.
         final double percent = 100 * Math.max(0.5, 1 - 2 * delayedFraction(row, DisturbanceKind.HOST_STALL));
         final boolean isMainCause =
-                Samples.merge(row.tail().samples()).percentile(percent) <= row.get(MEDIAN_LATENCY) + longDelayNs(row);
+                Samples.percentile(row.tail().samples(), percent) <= row.get(MEDIAN_LATENCY) + longDelayNs(row);
         final boolean isHost = row.tail().hostFractionOfStalls() >= 0.5;
         final LongSummaryStatistics stalls = row.tail().disturbances(DisturbanceKind.HOST_STALL, longDelayNs(row));
         return Diagnosis.when(
@@ -124,7 +126,9 @@ final class TailRules {
                 isHost ? Bottleneck.HOST_STALLS : Bottleneck.UNKNOWN,
                 NumberFormats.pluralize(stalls.getCount(), "stall") + ", up to "
                         + NumberFormats.duration((double) stalls.getMax())
-                        + (isHost ? "" : ", while the JVMs' own threads, such as the JIT compilers, competed for the CPUs"));
+                        + (isHost
+                                ? ""
+                                : ", while the JVMs' own threads, such as the JIT compilers, competed for the CPUs"));
     }
 
     /** Stalls cause the schedule lag of a row that records them. */

@@ -1,8 +1,8 @@
 package io.fizeau.results.metric;
 
-import java.util.Optional;
 import io.fizeau.results.run.ForkResult;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /** The value that a fork contributes to a statistic over forks; NaN if the fork has none. */
@@ -17,7 +17,6 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
     default Optional<MergedPercentile> merge(final List<ForkResult> forks) {
         return Optional.empty();
     }
-
 
     /**
      * Returns whether the value is only a lower bound, because missing messages are recorded with the deadline as their

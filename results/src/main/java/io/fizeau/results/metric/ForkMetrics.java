@@ -30,13 +30,10 @@ public final class ForkMetrics {
     /** The number of messages per iteration that were accepted but never arrived. */
     public static final String LOST = "lost";
 
-
     private static final double BYTES_PER_MBIT = 1e6 / Byte.SIZE;
     private static final String SAMPLE_TIME_MODE = "sample";
 
     private ForkMetrics() {}
-
-
 
     /**
      * Returns the time per operation in nanoseconds: the {@link #score}, or the median of the samples in SampleTime

@@ -1,12 +1,13 @@
 package io.fizeau.results.metric;
 
-import java.util.stream.DoubleStream;
-import java.util.function.DoubleUnaryOperator;
+import io.fizeau.results.run.Samples;
+import io.fizeau.results.stats.RatioEstimate;
 import java.util.Arrays;
 import java.util.List;
-import io.fizeau.results.stats.RatioEstimate;
-import io.fizeau.results.run.Samples;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.DoubleStream;
 import org.apache.commons.statistics.distribution.TDistribution;
+
 /**
  * A percentile of all messages of several forks or runs, with its confidence interval. Immutable.
  *
@@ -24,7 +25,9 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
     public static final double MIN_PERCENT = 90;
 
     /** The tested distances from the value, in natural logarithms. They start at the histograms' precision. */
-    private static final double[] DISTANCES = DoubleStream.iterate(0.001, distance -> distance < 30, distance -> 1.05 * distance).toArray();
+    private static final double[] DISTANCES = DoubleStream.iterate(
+                    0.001, distance -> distance < 30, distance -> 1.05 * distance)
+            .toArray();
 
     private static final double MAX_T = 1_000;
     private static final double T_PRECISION = 1.01;
@@ -47,7 +50,10 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
     private double boundNs(final int direction) {
         return clusters.size() < 2
                 ? Double.NaN
-                : valueNs * Math.exp(direction * margin(direction).applyAsDouble(criticalT(clusters.size() - 1, RatioEstimate.CONFIDENCE)));
+                : valueNs
+                        * Math.exp(direction
+                                * margin(direction)
+                                        .applyAsDouble(criticalT(clusters.size() - 1, RatioEstimate.CONFIDENCE)));
     }
 
     /**
@@ -65,9 +71,9 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
         }
         final double t = criticalT(degreesOfFreedom, level);
         final DoubleUnaryOperator lowerMargin = combine(margin(-1), baseline.margin(1));
-final DoubleUnaryOperator upperMargin = combine(margin(1), baseline.margin(-1));
-final double tOfRatio = invert(ratio > 1 ? lowerMargin : upperMargin, Math.abs(Math.log(ratio)));
-final double below = lowerMargin.applyAsDouble(t);
+        final DoubleUnaryOperator upperMargin = combine(margin(1), baseline.margin(-1));
+        final double tOfRatio = invert(ratio > 1 ? lowerMargin : upperMargin, Math.abs(Math.log(ratio)));
+        final double below = lowerMargin.applyAsDouble(t);
         final double above = upperMargin.applyAsDouble(t);
         return new RatioEstimate(
                 pairs,
@@ -109,7 +115,9 @@ final double below = lowerMargin.applyAsDouble(t);
         final double[] statistics = new double[DISTANCES.length];
         Arrays.setAll(statistics, i -> direction * tStatistic(valueNs * Math.exp(direction * DISTANCES[i])));
         // That test rejects anything beyond the recorded latencies, at any level, though further forks may differ more.
-        final double[] percentilesNs = clusters.stream().mapToDouble(cluster -> cluster.percentile(percent)).toArray();
+        final double[] percentilesNs = clusters.stream()
+                .mapToDouble(cluster -> cluster.percentile(percent))
+                .toArray();
         final double relativeError = standardError(percentilesNs) / mean(percentilesNs);
         return t -> {
             int i = 0;
@@ -134,9 +142,6 @@ final double below = lowerMargin.applyAsDouble(t);
         Arrays.setAll(residuals, i -> slowerCounts[i] - share * counts[i]);
         return (1 - percent / 100 - share) * mean(counts) / standardError(residuals);
     }
-
-
-
 
     private static double mean(final double[] values) {
         double sum = 0;

@@ -1,6 +1,5 @@
 package io.fizeau.results.metric;
 
-import java.util.Optional;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
@@ -10,6 +9,7 @@ import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The value of a metric, aggregated over forks. Immutable.
@@ -20,7 +20,8 @@ import java.util.List;
  *     deadline as their latency, or because the fork was overloaded.
  * @param isRescaled whether the value was not measured, but follows from the ratio to a baseline that ran for more rounds.
  */
-public record MetricValue(Metric metric, double value, Summary forks, Uncertainty uncertainty, boolean isLowerBound, boolean isRescaled) {
+public record MetricValue(
+        Metric metric, double value, Summary forks, Uncertainty uncertainty, boolean isLowerBound, boolean isRescaled) {
     /** The prefix of a rescaled value. */
     public static final String RESCALED_MARK = "*";
 

@@ -4,7 +4,6 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metrics;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,15 +30,6 @@ public final class OpenLoopMetrics {
         return row.suite().filter(suite -> suite.loop() == LoadModel.OPEN).isPresent();
     }
 
-    /**
-     * Returns a latency percentile over all messages of the fork.
-     *
-     * @param latencyName {@code response}, {@code service}, {@code scheduleLag}, {@code send} or {@code flight}.
-     * @param percentileName {@code p50} to {@code p99.99}, or {@code max}.
-     */
-    public static double latencyNs(final ForkResult fork, final String latencyName, final String percentileName) {
-        return ForkMetrics.mergedSecondary(fork, latencyName + ':' + percentileName);
-    }
 
     /**
      * Returns a message counter of the fork.
@@ -107,7 +97,6 @@ public final class OpenLoopMetrics {
                 Math.ceil(Double.parseDouble(percentileName.substring(1)) / 100 * count(fork, "scheduled") - EPSILON);
         return count(fork, "onTime") < rank;
     }
-
 
     static boolean isLagExcessive(final double lagNs, final double responseNs) {
         return lagNs > Math.max(NEGLIGIBLE_SCHEDULE_LAG_NS, MAX_SCHEDULE_LAG_FRACTION * responseNs);

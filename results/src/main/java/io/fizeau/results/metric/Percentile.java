@@ -1,15 +1,15 @@
 package io.fizeau.results.metric;
 
-import java.util.Arrays;
 import io.fizeau.results.run.Episodes;
-import io.fizeau.results.run.JmhMetric;
-import java.util.List;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.JmhMetric;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -76,7 +76,8 @@ public record Percentile(String latencyName, String percentileName) implements F
         return new MergedPercentile(
                 Arrays.stream(valuesNs).mapToObj(Samples::of).toList(),
                 percent(),
-                ForkMetrics.summarize(forks, fork -> score(fork, percentileName).orElse(applyAsDouble(fork))).max());
+                ForkMetrics.summarize(forks, fork -> score(fork, percentileName).orElse(applyAsDouble(fork)))
+                        .max());
     }
 
     @Override
@@ -99,7 +100,8 @@ public record Percentile(String latencyName, String percentileName) implements F
     }
 
     private boolean isMessageLatency() {
-        return List.of(CLOSED_LOOP, RESPONSE, SERVICE).contains(latencyName) || SizeClass.ofMetric(latencyName).isPresent();
+        return List.of(CLOSED_LOOP, RESPONSE, SERVICE).contains(latencyName)
+                || SizeClass.ofMetric(latencyName).isPresent();
     }
 
     private double scheduleLagNs(final List<ForkResult> forks) {
@@ -115,22 +117,27 @@ public record Percentile(String latencyName, String percentileName) implements F
         long episodeCount = 0;
         for (int i = 0; i < forks.size(); i++) {
             count += merged.clusters().get(i).count();
-            episodeCount += forks.get(i).latencies().log(distributionName()).episodes()
+            episodeCount += forks.get(i)
+                    .latencies()
+                    .log(distributionName())
+                    .episodes()
                     .map(episodes -> episodes.above(merged.valueNs()))
                     .orElse((long) Episodes.ENOUGH);
         }
-        return count - Samples.rank(percent(), count) >= Episodes.ENOUGH && (!isMerged() || episodeCount >= Episodes.ENOUGH);
+        return count - Samples.rank(percent(), count) >= Episodes.ENOUGH
+                && (!isMerged() || episodeCount >= Episodes.ENOUGH);
     }
 
     private boolean isSupportedInFile(final ForkResult fork) {
-        return score(fork, percentileName).isPresent() && percent() <= score(fork, SUPPORTED).orElse(100.0);
+        return score(fork, percentileName).isPresent()
+                && percent() <= score(fork, SUPPORTED).orElse(100.0);
     }
 
     private List<ForkResult> withValue(final List<ForkResult> forks) {
-        return forks.stream().filter(fork -> Double.isFinite(applyAsDouble(fork))).toList();
+        return forks.stream()
+                .filter(fork -> Double.isFinite(applyAsDouble(fork)))
+                .toList();
     }
-
-
 
     @Override
     public boolean isCensored(final ForkResult fork) {
@@ -150,12 +157,12 @@ public record Percentile(String latencyName, String percentileName) implements F
         return percentileName.equals(MAX) ? 100 : Double.parseDouble(percentileName.substring(1));
     }
 
-
-
     /** Returns the fork's latencies in nanoseconds, from its log or else from JMH's samples; none if it has neither. */
     Samples samples(final ForkResult fork) {
         final Samples recorded = fork.latencies().samples(distributionName());
-        return recorded.count() == 0 && isSampledByJmh(fork) ? fork.samples().times(ForkMetrics.nsPerUnit(fork)) : recorded;
+        return recorded.count() == 0 && isSampledByJmh(fork)
+                ? fork.samples().times(ForkMetrics.nsPerUnit(fork))
+                : recorded;
     }
 
     /** Returns JMH's percentile over all forks of a file in SampleTime mode; NaN in another mode. */

@@ -1,24 +1,20 @@
 package io.fizeau.results.metric;
 
-import java.math.BigDecimal;
-import io.fizeau.results.run.HistogramLog;
-import java.util.LinkedHashMap;
-import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.run.CorruptLogException;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.HistogramLog;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunFile;
 import io.fizeau.results.run.Samples;
+import io.fizeau.results.suite.Metrics;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.DoubleUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
-import org.HdrHistogram.Histogram;
 
 /**
  * Reads percentile curves from the histogram logs of a run folder, which record every message, or else from JMH's
@@ -35,7 +31,6 @@ public final class PercentileCurves {
                     99.9999, 99.99995, 99.99999, 100)
             .boxed()
             .toList();
-
 
     private static final List<String> LATENCY_ORDER = List.of("response", "service", "scheduleLag", "send", "flight");
     private static final Comparator<String> BY_DISPLAY_ORDER =
@@ -55,40 +50,46 @@ public final class PercentileCurves {
         for (final ForkResult fork : row.successfulForks()) {
             final Map<String, RunFile> logs = new TreeMap<>(fork.latencies().logs());
             if (logs.isEmpty() && latencyFilter.test(SAMPLED) && fork.samples().count() > 0) {
-                forksByLatency.computeIfAbsent(SAMPLED, name -> new ArrayList<>()).add(fork);
+                forksByLatency
+                        .computeIfAbsent(SAMPLED, name -> new ArrayList<>())
+                        .add(fork);
             }
             logs.keySet().removeIf(latencyFilter.negate());
             logs.forEach((latencyName, file) -> {
                 final HistogramLog log = fork.latencies().log(latencyName);
                 if (log.samples().count() > 0) {
-                    forksByLatency.computeIfAbsent(latencyName, name -> new ArrayList<>()).add(fork);
+                    forksByLatency
+                            .computeIfAbsent(latencyName, name -> new ArrayList<>())
+                            .add(fork);
                 } else if (!log.problem().isEmpty()) {
                     problems.add(file.name() + ": " + log.problem());
                 }
             });
         }
         final Map<String, List<CurvePoint>> curves = new LinkedHashMap<>();
-        forksByLatency.forEach((name, forks) -> curves.put(name, curve(name.equals(SAMPLED) ? Percentile.CLOSED_LOOP : name, forks)));
+        forksByLatency.forEach(
+                (name, forks) -> curves.put(name, curve(name.equals(SAMPLED) ? Percentile.CLOSED_LOOP : name, forks)));
         return new RowCurves(curves, problems);
     }
-
 
     private static int displayOrder(final String latencyName) {
         final int index = LATENCY_ORDER.indexOf(latencyName);
         return index < 0 ? LATENCY_ORDER.size() : index;
     }
 
-
-
     private static List<CurvePoint> curve(final String latencyName, final List<ForkResult> forks) {
-        final long count = forks.stream().map(new Percentile(latencyName, "max")::samples).mapToLong(Samples::count).sum();
+        final long count = forks.stream()
+                .map(new Percentile(latencyName, "max")::samples)
+                .mapToLong(Samples::count)
+                .sum();
         final List<CurvePoint> points = new ArrayList<>();
         for (final double percent : PERCENTILES) {
-            final String name = percent == 100 ? "max" : 'p' + BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString();
+            final String name = percent == 100
+                    ? "max"
+                    : 'p' + BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString();
             final RowMetric metric = new RowMetric(Metrics.percentile(name), new Percentile(latencyName, name));
             points.add(new CurvePoint(percent, MetricValue.of(metric, forks), count - Samples.rank(percent, count)));
         }
         return points;
     }
-
 }

@@ -1,7 +1,7 @@
 package io.fizeau.results.metric;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The percentile curves of a row.

@@ -1,9 +1,9 @@
 package io.fizeau.results.metric;
 
-import java.util.List;
-import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Samples;
+import java.util.List;
 
 /**
  * The rule that says which results measure the host's stalls instead of the transport. Stalls can

@@ -3,9 +3,7 @@ package io.fizeau.results.report;
 import io.fizeau.results.compare.ComparisonDesign;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
-import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.CurvePoint;
-
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.PercentileCurves;
@@ -13,7 +11,6 @@ import io.fizeau.results.metric.RowCurves;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
@@ -104,21 +101,24 @@ final class CurveCharts {
 
     /** Returns the percentiles up to the last one that has a sample beyond it; higher ones would only repeat the max. */
     List<ChartPoint> points(final Row row, final String latencyName, final double factor, final boolean isValid) {
-        final RowCurves rowCurves = PercentileCurves.read(row, name -> name.equals(latencyName) || name.equals(PercentileCurves.SAMPLED));
+        final RowCurves rowCurves =
+                PercentileCurves.read(row, name -> name.equals(latencyName) || name.equals(PercentileCurves.SAMPLED));
         problems.addAll(rowCurves.problems());
         final List<ChartPoint> points = new ArrayList<>();
-        for (final CurvePoint point : rowCurves.curves().values().stream().findFirst().orElse(List.of())) {
+        for (final CurvePoint point :
+                rowCurves.curves().values().stream().findFirst().orElse(List.of())) {
             final MetricValue latency = point.latency();
             final PointKind kind = latency.isUncertain() ? PointKind.UNCERTAIN : PointKind.of(latency, isValid);
             if (point.percentile() <= MEDIAN || point.tailCount() > 0) {
-                points.add(latency.isMerged()
-                        ? ChartPoint.of(point.percentile(), latency, kind, point.tailCount() + " beyond")
-                        : ChartPoint.of(point.percentile(), latency, kind, "").times(factor));
+                points.add(
+                        latency.isMerged()
+                                ? ChartPoint.of(point.percentile(), latency, kind, point.tailCount() + " beyond")
+                                : ChartPoint.of(point.percentile(), latency, kind, "")
+                                        .times(factor));
             }
         }
         return points;
     }
-
 
     /** Returns the name of the distribution whose percentiles the row's table shows. */
     private static String primaryLatencyName(final Row row) {

@@ -118,7 +118,8 @@ final class TimelineSection {
         final Comparator<ForkResult> ascending =
                 Comparator.comparingDouble(RowMetrics.read(member.row(), metric).forkMetric());
         return Collections.max(
-                forksWithTimeline(member), metric.better() == MetricDirection.HIGHER ? ascending.reversed() : ascending);
+                forksWithTimeline(member),
+                metric.better() == MetricDirection.HIGHER ? ascending.reversed() : ascending);
     }
 
     /** Moves each bin to the end of the previous one, which removes the slices of the other rows. */

@@ -1,10 +1,10 @@
 package io.fizeau.results.run;
 
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.NavigableMap;
 import java.util.NoSuchElementException;
 import java.util.StringTokenizer;
+import java.util.TreeMap;
 
 /**
  * The number of latency spikes above each threshold, up to {@link #ENOUGH}. A fork cannot know the percentile of its row, so a
@@ -27,7 +27,8 @@ public record Episodes(NavigableMap<Long, Long> countsByThresholdNs) {
     /** Returns the comment, without its {@code #}. */
     public String comment() {
         final StringBuilder text = new StringBuilder(COMMENT_START);
-        countsByThresholdNs.forEach((thresholdNs, count) -> text.append(' ').append(thresholdNs).append('=').append(count));
+        countsByThresholdNs.forEach((thresholdNs, count) ->
+                text.append(' ').append(thresholdNs).append('=').append(count));
         return text.append(']').toString();
     }
 

@@ -1,12 +1,12 @@
 package io.fizeau.results.run;
 
-import java.util.Optional;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.zip.DataFormatException;
 import java.util.zip.InflaterInputStream;
 import org.HdrHistogram.Histogram;
@@ -39,7 +39,10 @@ public record HistogramLog(Samples samples, Optional<Episodes> episodes, String 
     }
 
     long heapBytes() {
-        return samples.heapBytes() + EPISODE_STEP_BYTES * episodes.map(steps -> steps.countsByThresholdNs().size()).orElse(0);
+        return samples.heapBytes()
+                + EPISODE_STEP_BYTES
+                        * episodes.map(steps -> steps.countsByThresholdNs().size())
+                                .orElse(0);
     }
 
     /**

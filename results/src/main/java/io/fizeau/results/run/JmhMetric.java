@@ -1,7 +1,7 @@
 package io.fizeau.results.run;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A primary or secondary result of JMH. Values that JMH did not write are NaN.
@@ -13,7 +13,8 @@ import java.util.List;
  * @param unit for example {@code ns/op}, {@code ops/s} or {@code B/op}.
  * @param forks the data of each fork.
  */
-public record JmhMetric(double score, double scoreError, Map<String, Double> percentiles, String unit, List<ForkData> forks) {
+public record JmhMetric(
+        double score, double scoreError, Map<String, Double> percentiles, String unit, List<ForkData> forks) {
     /** Returns one of the percentiles, such as 99.9, or NaN if JMH did not write it. */
     public double percentile(final double percent) {
         return percentiles.getOrDefault(Double.toString(percent), Double.NaN);

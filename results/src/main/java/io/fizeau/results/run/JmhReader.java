@@ -163,9 +163,9 @@ public final class JmhReader {
                 case "score" -> score = readDouble(json);
                 case "scoreError" -> scoreError = readDouble(json);
                 case "scorePercentiles" -> {
- percentiles = isPrimary ? readPercentiles(json) : percentiles;
- json.skipChildren();
-}
+                    percentiles = isPrimary ? readPercentiles(json) : percentiles;
+                    json.skipChildren();
+                }
                 case "scoreUnit" -> unit = readText(json);
                 case "rawData" -> forEachElement(json, () -> values.add(readForkValues(json)));
                 case "rawDataHistogram" -> forEachElement(json, () -> histograms.add(readForkSamples(json)));

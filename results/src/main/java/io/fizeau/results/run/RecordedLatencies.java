@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 
 /**
  * The latencies in the histogram logs of one fork. Logs are read lazily, because most are never needed. Thread-safe.
@@ -97,7 +96,9 @@ public final class RecordedLatencies {
     /** Returns the content of a latency's log, which is read once. */
     public HistogramLog log(final String latencyName) {
         final RunFile file = logs.get(latencyName);
-        return file == null ? HistogramLog.unusable("does not exist") : cache.computeIfAbsent(latencyName, name -> read(name, file));
+        return file == null
+                ? HistogramLog.unusable("does not exist")
+                : cache.computeIfAbsent(latencyName, name -> read(name, file));
     }
 
     /** Returns whether the fork recorded its latency over time. */
@@ -122,12 +123,13 @@ public final class RecordedLatencies {
                 final List<String> lines = csvLines(timelineFile);
                 final RunMemoryBudget budget = timelineFile.orElseThrow().budget();
                 // Only the durations are retained.
-                budget.release(CSV_HEAP_PER_BYTE * lines.stream().mapToLong(String::length).sum());
+                budget.release(CSV_HEAP_PER_BYTE
+                        * lines.stream().mapToLong(String::length).sum());
                 for (final TimelineBin bin : TimelineBin.parse(lines)) {
                     budget.reserve(BOXED_BYTES * bin.disturbancesNs().size());
                     bin.disturbancesNs()
-                            .forEach((each, durationNs) ->
-                                    Objects.requireNonNull(disturbancesNs.get(each)).add(durationNs));
+                            .forEach((each, durationNs) -> Objects.requireNonNull(disturbancesNs.get(each))
+                                    .add(durationNs));
                 }
             } catch (final CorruptLogException ignored) {
                 return List.of(); // the report prints the error

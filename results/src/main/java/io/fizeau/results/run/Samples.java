@@ -1,11 +1,11 @@
 package io.fizeau.results.run;
 
-import org.HdrHistogram.Histogram;
-import java.util.List;
 import java.util.Arrays;
-import org.HdrHistogram.HistogramIterationValue;
 import java.util.Collection;
+import java.util.List;
 import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
 
 /**
  * An immutable histogram of values and counts, like JMH's {@code rawDataHistogram} in SampleTime mode.
@@ -177,7 +177,9 @@ public final class Samples {
 
     /** Returns the samples in another unit; the factor must be positive. */
     public Samples times(final double factor) {
-        return factor == 1 ? this : new Samples(Arrays.stream(values).map(value -> value * factor).toArray(), cumulativeCounts);
+        return factor == 1
+                ? this
+                : new Samples(Arrays.stream(values).map(value -> value * factor).toArray(), cumulativeCounts);
     }
 
     /** Returns the arithmetic mean, or NaN if there are no samples. */

@@ -1,15 +1,13 @@
 package io.fizeau.results.slo;
 
-import java.util.function.Function;
-import io.fizeau.results.metric.MergedPercentile;
-import io.fizeau.results.metric.MetricValue;
-import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.ForkMetric;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.MergedPercentile;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.ForkResult;
@@ -22,6 +20,7 @@ import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The verdict on one row. A percentile from p90 on meets or fails its limit only if its whole confidence interval does.
@@ -76,7 +75,9 @@ public record SloCheck(SloVerdict verdict, String reason) {
                         .ifPresent(checks::add);
             }
         }
-        return first(checks, SloVerdict.FAILS).or(() -> first(checks, SloVerdict.UNDECIDED)).orElse(MET);
+        return first(checks, SloVerdict.FAILS)
+                .or(() -> first(checks, SloVerdict.UNDECIDED))
+                .orElse(MET);
     }
 
     private static Optional<SloCheck> first(final List<SloCheck> checks, final SloVerdict verdict) {
@@ -89,8 +90,7 @@ public record SloCheck(SloVerdict verdict, String reason) {
                 .filter(check -> check.verdict == SloVerdict.FAILS)
                 .toList();
         if (failures.isEmpty()) {
-            return first(checks, SloVerdict.UNDECIDED)
-                    .orElse(MET);
+            return first(checks, SloVerdict.UNDECIDED).orElse(MET);
         }
         final String reasons = String.join(
                 " or ", failures.stream().map(SloCheck::reason).distinct().toList());
@@ -137,7 +137,8 @@ public record SloCheck(SloVerdict verdict, String reason) {
         }
         return highNs <= limitNs
                 ? within
-                : undecided(name + " is between " + NumberFormats.duration(lowNs) + " and " + NumberFormats.duration(highNs));
+                : undecided(name + " is between " + NumberFormats.duration(lowNs) + " and "
+                        + NumberFormats.duration(highNs));
     }
 
     private static SloCheck fails(final String reason) {

@@ -1,7 +1,7 @@
 package io.fizeau.results.slo;
 
-import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.document.NumberParser;
+import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;

@@ -75,8 +75,10 @@ public record RatioEstimate(
     }
 
     /** Returns the estimate for a side with fewer than two values. */
-    public static RatioEstimate withoutInterval(final int pairs, final int baseCount, final int candidateCount, final double ratio) {
-        return new RatioEstimate(pairs, baseCount, candidateCount, ratio, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+    public static RatioEstimate withoutInterval(
+            final int pairs, final int baseCount, final int candidateCount, final double ratio) {
+        return new RatioEstimate(
+                pairs, baseCount, candidateCount, ratio, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
     }
 
     private static RatioEstimate estimate(
@@ -172,13 +174,16 @@ public record RatioEstimate(
         if (!(standardError > 0)) {
             return this;
         }
-        final double factor = Math.exp(TDistribution.of(degreesOfFreedom).inverseSurvivalProbability((1 - level) / 2) * standardError);
+        final double factor = Math.exp(
+                TDistribution.of(degreesOfFreedom).inverseSurvivalProbability((1 - level) / 2) * standardError);
         return withBounds(ratio / factor, ratio * factor);
     }
 
     /** Returns a copy whose {@link #halfWidth} is at least the given fraction, for an error that repetition does not reduce. */
     public RatioEstimate withMinHalfWidth(final double fraction) {
-        return fraction > 0 ? withBounds(Math.min(low, ratio / (1 + fraction)), Math.max(high, ratio * (1 + fraction))) : this;
+        return fraction > 0
+                ? withBounds(Math.min(low, ratio / (1 + fraction)), Math.max(high, ratio * (1 + fraction)))
+                : this;
     }
 
     /** Returns whether the interval excludes 1. */
@@ -188,13 +193,7 @@ public record RatioEstimate(
 
     private RatioEstimate withBounds(final double newLow, final double newHigh) {
         return new RatioEstimate(
-                pairs,
-                baseCount,
-                candidateCount,
-                ratio,
-                newLow, newHigh, pValue,
-                standardError,
-                degreesOfFreedom);
+                pairs, baseCount, candidateCount, ratio, newLow, newHigh, pValue, standardError, degreesOfFreedom);
     }
 
     /** Returns the distance from the ratio to its farther confidence limit as a fraction, or NaN without an interval. */

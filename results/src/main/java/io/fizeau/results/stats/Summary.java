@@ -1,6 +1,7 @@
 package io.fizeau.results.stats;
 
 import java.util.Arrays;
+
 /**
  * The median, minimum and maximum of the values of several forks. All three are NaN if there are no values.
  *
@@ -10,7 +11,8 @@ import java.util.Arrays;
 public record Summary(int count, double median, double min, double max) {
     /** Summarizes one value per fork, skipping non-finite values. */
     public static Summary of(final double... values) {
-        final double[] sorted = Arrays.stream(values).filter(Double::isFinite).sorted().toArray();
+        final double[] sorted =
+                Arrays.stream(values).filter(Double::isFinite).sorted().toArray();
         final int n = sorted.length;
         return n == 0
                 ? new Summary(0, Double.NaN, Double.NaN, Double.NaN)

@@ -1,18 +1,17 @@
 package io.fizeau.results.store;
 
-import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.metric.CurvePoint;
-
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.RowCurves;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkParameter;
@@ -175,7 +174,9 @@ final class RunRecords {
         }
         final RowCurves curves = PercentileCurves.read(row, latency -> true);
         problems.addAll(curves.problems());
-        curves.curves().forEach((name, points) -> points.forEach(point -> addPercentile(rowIndex, key, name, point, validity.isValid())));
+        curves.curves()
+                .forEach((name, points) ->
+                        points.forEach(point -> addPercentile(rowIndex, key, name, point, validity.isValid())));
     }
 
     private void addMetric(final long rowIndex, final RowKey key, final MetricValue value, final boolean isValid) {
@@ -219,10 +220,25 @@ final class RunRecords {
                 rowMetric.forkMetric().uncertainty(List.of(fork)) != Uncertainty.NONE);
     }
 
-    private void addPercentile(final long rowIndex, final RowKey key, final String latencyName, final CurvePoint point, final boolean isValid) {
+    private void addPercentile(
+            final long rowIndex,
+            final RowKey key,
+            final String latencyName,
+            final CurvePoint point,
+            final boolean isValid) {
         final MetricValue latency = point.latency();
-        addRowRecord(StoreTable.PERCENTILES, rowIndex, key, latencyName, point.percentile(), finiteOrNull(latency.value()),
-                finiteOrNull(latency.forks().min()), finiteOrNull(latency.forks().max()), point.tailCount(), isValid, latency.isUncertain());
+        addRowRecord(
+                StoreTable.PERCENTILES,
+                rowIndex,
+                key,
+                latencyName,
+                point.percentile(),
+                finiteOrNull(latency.value()),
+                finiteOrNull(latency.forks().min()),
+                finiteOrNull(latency.forks().max()),
+                point.tailCount(),
+                isValid,
+                latency.isUncertain());
     }
 
     private void addFinding(final long rowIndex, final Row row, final Finding finding) {

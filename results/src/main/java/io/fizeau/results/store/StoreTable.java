@@ -40,7 +40,8 @@ public enum StoreTable {
             + " valid BOOLEAN, uncertain BOOLEAN"),
     /** One record per point of a row's percentile curve, with the range of its forks. */
     PERCENTILES("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
-            + " impair VARCHAR, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, min_ns DOUBLE, max_ns DOUBLE," + " beyond BIGINT, valid BOOLEAN, uncertain BOOLEAN"),
+            + " impair VARCHAR, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, min_ns DOUBLE, max_ns DOUBLE,"
+            + " beyond BIGINT, valid BOOLEAN, uncertain BOOLEAN"),
     /** One record per sweep result: the maximum sustainable rate that a sweep, or one Slurm part of a sweep, found. */
     BRACKETS(
             "variant VARCHAR, transport VARCHAR, message_bytes BIGINT, impair VARCHAR, part BIGINT, sustained_per_s DOUBLE,"

@@ -38,7 +38,8 @@ final class DiagnosisText {
 
     /** Returns the term for a row; empty if its suite has no diagnosis. */
     static String label(final RunEvaluation evaluation, final Row row) {
-        return evaluation.diagnosis(row)
+        return evaluation
+                .diagnosis(row)
                 .map(diagnosis -> diagnosis.bottleneck().label())
                 .orElse("");
     }
@@ -110,7 +111,8 @@ final class DiagnosisText {
     }
 
     /** Returns a row's diagnosis and its trials. The next step can follow, unless a trial has found a remedy. */
-    static List<LabeledText> lines(final RunEvaluation evaluation, final Row row, final String name, final boolean hasNextStep) {
+    static List<LabeledText> lines(
+            final RunEvaluation evaluation, final Row row, final String name, final boolean hasNextStep) {
         final List<LabeledText> lines = new ArrayList<>();
         evaluation.diagnosis(row).ifPresent(diagnosis -> {
             lines.add(new LabeledText(

@@ -62,8 +62,7 @@ final class OutcomeTable {
         }
         if (suite.diagnosed()) {
             columns.put(
-                    GridColumn.left(DiagnosisText.HEADING),
-                    member -> DiagnosisText.label(evaluation, member.row()));
+                    GridColumn.left(DiagnosisText.HEADING), member -> DiagnosisText.label(evaluation, member.row()));
         }
         final boolean hasOutcomes =
                 members.stream().anyMatch(member -> !outcome(member).isEmpty());

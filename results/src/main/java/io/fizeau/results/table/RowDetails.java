@@ -87,7 +87,12 @@ public record RowDetails(RunEvaluation evaluation, List<Row> rows) implements Co
     private String shortName(final Row row) {
         final StringJoiner name = new StringJoiner(" ")
                 .add(
-                        evaluation.run().manifest().serverOptions().of(row.key().transport()).isEmpty()
+                        evaluation
+                                                .run()
+                                                .manifest()
+                                                .serverOptions()
+                                                .of(row.key().transport())
+                                                .isEmpty()
                                         || row.key().variant().isEmpty()
                                 ? evaluation.run().transportName(row.key().transport())
                                 : row.key().variant());

@@ -94,7 +94,8 @@ final class RunDocument {
                             + " of the time, which inflates tail latency and lowers throughput."));
         }
         if (hasUncertainValue(tables)) {
-            notes.add(new LabeledText("note", "~ marks an uncertain value, such as a percentile that a few pauses determine."));
+            notes.add(new LabeledText(
+                    "note", "~ marks an uncertain value, such as a percentile that a few pauses determine."));
         }
         if (hasRescaledValue()) {
             notes.add(new LabeledText("note", RESCALED_LEGEND));

@@ -227,7 +227,8 @@ public final class SloTable implements CommandOutput {
         lines.add(
                 hasTable
                         ? new LabeledText(
-                                "legend", "range: over the forks. A tail is judged by its 95% confidence interval. ~: uncertain.")
+                                "legend",
+                                "range: over the forks. A tail is judged by its 95% confidence interval. ~: uncertain.")
                         : new LabeledText("more", "--full prints the latencies."));
         return lines;
     }

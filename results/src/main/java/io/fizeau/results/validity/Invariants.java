@@ -69,7 +69,9 @@ final class Invariants {
     private static Stream<Finding> displayedPercentiles(final Row row) {
         return checkAscending(
                 PERCENTILES_OUT_OF_ORDER,
-                percentileName -> RowMetrics.value(row, Metrics.percentile(percentileName)).forks().median(),
+                percentileName -> RowMetrics.value(row, Metrics.percentile(percentileName))
+                        .forks()
+                        .median(),
                 HISTOGRAM_TOLERANCE,
                 List.of("p50", "p99", "max"));
     }

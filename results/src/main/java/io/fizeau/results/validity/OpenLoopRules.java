@@ -56,7 +56,8 @@ final class OpenLoopRules {
         if (StallMetrics.isRecorded(row)) {
             return Stream.empty();
         }
-        final double lagNs = RowMetrics.value(row, Metrics.percentile(Metrics.SCHEDULE_LAG.id())).value();
+        final double lagNs = RowMetrics.value(row, Metrics.percentile(Metrics.SCHEDULE_LAG.id()))
+                .value();
         final double responseNs = RowMetrics.value(row, Metrics.P99).value();
         return lagNs > Math.max(OpenLoopMetrics.NEGLIGIBLE_SCHEDULE_LAG_NS, DOMINANT_LAG_FRACTION * responseNs)
                         && Diagnosis.of(row, Metrics.P99)

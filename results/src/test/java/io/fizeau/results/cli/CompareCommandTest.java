@@ -203,9 +203,7 @@ class CompareCommandTest {
         final String fast = "[[20000, 1950], [59000, 50]]";
         final List<Path> runs = runs(fast, fast, "[[20000, 120], [1e8, 30]]");
         assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(1);
-        assertThat(out.toString())
-                .containsPattern("p50 .*same")
-                .containsPattern("p99 +59.0 us +100 ms .*slower");
+        assertThat(out.toString()).containsPattern("p50 .*same").containsPattern("p99 +59.0 us +100 ms .*slower");
     }
 
     @Test
@@ -214,7 +212,9 @@ class CompareCommandTest {
         assertThat(execute("compare", runs, "--fail-on-regression", "--metric=p50,p99"))
                 .isEqualTo(3);
         assertThat(out.toString()).containsPattern("p99 +59.0 us +~59.0 us .*unclear");
-        assertThat(err.toString()).contains("p99: ~59.0 us is uncertain: fewer than ten").hasLineCount(2);
+        assertThat(err.toString())
+                .contains("p99: ~59.0 us is uncertain: fewer than ten")
+                .hasLineCount(2);
         assertThat(execute("compare", runs, "--fail-on-regression")).isZero();
         assertThat(err.toString()).contains("PASSED", "required only if --metric names them: p99");
     }

@@ -119,11 +119,15 @@ class TailCauseTest {
 
         show("--html");
 
-        assertThat(folder.resolve("report.html")).content().contains(", round 2.").doesNotContain(", round 3.");
+        assertThat(folder.resolve("report.html"))
+                .content()
+                .contains(", round 2.")
+                .doesNotContain(", round 3.");
     }
 
     private String show(String... options) {
-        return execute(Stream.concat(Stream.of("show", folder.toString()), Stream.of(options)).toArray())
+        return execute(Stream.concat(Stream.of("show", folder.toString()), Stream.of(options))
+                        .toArray())
                 .out()
                 .replaceAll("\\s+", " ");
     }
@@ -160,7 +164,12 @@ class TailCauseTest {
         long widthUs = 1_000L * PERIOD_MS;
         return LongStream.range(0, MESSAGES / PERIOD_MS)
                 .mapToObj(bin -> new TimelineBin(
-                        bin * widthUs, widthUs, PERIOD_MS, MEDIAN_NS, pauseMs * NS_PER_MS, Map.of(kind, recordedMs * NS_PER_MS)))
+                        bin * widthUs,
+                        widthUs,
+                        PERIOD_MS,
+                        MEDIAN_NS,
+                        pauseMs * NS_PER_MS,
+                        Map.of(kind, recordedMs * NS_PER_MS)))
                 .map(TimelineBin::csvLine)
                 .collect(Collectors.joining("\n", TimelineBin.CSV_HEADER + '\n', "\n"));
     }

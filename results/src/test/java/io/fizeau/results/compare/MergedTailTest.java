@@ -1,33 +1,33 @@
 package io.fizeau.results.compare;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import org.HdrHistogram.Histogram;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import io.fizeau.results.suite.Metric;
-import io.fizeau.results.metric.MetricValue;
-import io.fizeau.results.suite.Metrics;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.run.RunChecks;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.run.RunReader;
-import io.fizeau.results.slo.SloLimit;
-import io.fizeau.results.table.SloTable;
-import io.fizeau.results.slo.SloVerdict;
-import java.util.SplittableRandom;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.Uncertainty;
+import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
-import org.junit.jupiter.api.io.TempDir;
+import io.fizeau.results.slo.SloLimit;
+import io.fizeau.results.slo.SloVerdict;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.table.SloTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import io.fizeau.results.metric.Uncertainty;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tail of a row, from its forks' histograms to its verdicts. */
 class MergedTailTest {
@@ -41,14 +41,19 @@ class MergedTailTest {
 
     @BeforeEach
     void setUp() {
-        builder = new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("uds", "spinning").transport("udp", "spinning");
+        builder = new RunFolderBuilder(folder)
+                .transport("tcp-nio", "spinning")
+                .transport("uds", "spinning")
+                .transport("udp", "spinning");
     }
 
     @Test
     void shouldFindAPauseThatMostForksMissed() throws IOException {
         Histogram all = add("tcp-nio", 0, 0, 0, 1);
 
-        assertThat(p99().value()).isEqualTo((double) all.getValueAtPercentile(99)).isGreaterThan(300.0 * MS);
+        assertThat(p99().value())
+                .isEqualTo((double) all.getValueAtPercentile(99))
+                .isGreaterThan(300.0 * MS);
         assertThat(p99().forks().median()).isLessThan(1.0 * MS);
     }
 
@@ -61,15 +66,22 @@ class MergedTailTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 1, WORSE, REGRESSED", "1, 0, BETTER, PASSED", "1, 1, INCONCLUSIVE, UNDECIDED", "3, 3, EQUIVALENT, PASSED"})
-    void shouldTestFewEpisodesButNotCallThemTheSame(int before, int after, Verdict verdict, GateOutcome outcome) throws IOException {
+    @CsvSource({
+        "0, 1, WORSE, REGRESSED",
+        "1, 0, BETTER, PASSED",
+        "1, 1, INCONCLUSIVE, UNDECIDED",
+        "3, 3, EQUIVALENT, PASSED"
+    })
+    void shouldTestFewEpisodesButNotCallThemTheSame(int before, int after, Verdict verdict, GateOutcome outcome)
+            throws IOException {
         Histogram baseline = add("tcp-nio", before, before, before, before);
         Histogram candidate = add("uds", after, after, after, after);
 
         MetricComparison comparison = comparison("uds", Metrics.P99);
         assertThat(comparison.verdict()).isEqualTo(verdict);
         assertThat(comparison.gateOutcome()).isEqualTo(outcome);
-        assertThat(comparison.ratio().ratio()).isEqualTo(comparison.reportedRatio())
+        assertThat(comparison.ratio().ratio())
+                .isEqualTo(comparison.reportedRatio())
                 .isEqualTo((double) candidate.getValueAtPercentile(99) / baseline.getValueAtPercentile(99));
     }
 
@@ -78,14 +90,21 @@ class MergedTailTest {
     void shouldFailAnSloOnlyWithTheWholeInterval(int otherPauses, int limitMs, SloVerdict expected) throws IOException {
         add("tcp-nio", 1, otherPauses, otherPauses, otherPauses);
 
-        assertThat(new SloTable(evaluate(), SloLimit.parse(List.of("p99=" + limitMs + "ms")), List.of()).verdict()).isEqualTo(expected);
+        assertThat(new SloTable(evaluate(), SloLimit.parse(List.of("p99=" + limitMs + "ms")), List.of()).verdict())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"0, HOST_STALLS", "2, NONE"})
     void shouldBlameOneStalledForkAmongSixOnlyIfItHasTheTail(int otherPauses, Uncertainty expected) throws IOException {
         add("tcp-nio", otherPauses, otherPauses, otherPauses, otherPauses, otherPauses);
-        PausingServer.addFork(builder, folder, 5, "tcp-nio", fork(1), Map.of(StallMetrics.FRACTION, 0.1, StallMetrics.MAX, 700.0 * MS));
+        PausingServer.addFork(
+                builder,
+                folder,
+                5,
+                "tcp-nio",
+                fork(1),
+                Map.of(StallMetrics.FRACTION, 0.1, StallMetrics.MAX, 700.0 * MS));
 
         assertThat(p99().uncertainty()).isEqualTo(expected);
     }
@@ -98,7 +117,8 @@ class MergedTailTest {
 
         assertThat(comparison("uds", Metrics.P50).value().isRescaled()).isTrue();
         assertThat(comparison("uds", Metrics.P99).verdict()).isEqualTo(Verdict.UNEQUAL_ROUNDS);
-        assertThat(comparison("uds", Metrics.P99).value().value()).isEqualTo((double) candidate.getValueAtPercentile(99));
+        assertThat(comparison("uds", Metrics.P99).value().value())
+                .isEqualTo((double) candidate.getValueAtPercentile(99));
     }
 
     @Test
@@ -109,7 +129,9 @@ class MergedTailTest {
         RunChecks checks = new RunChecks(List.of("p99"), 0, false, false);
 
         assertThat(comparison("uds", Metrics.P99).verdict()).isEqualTo(Verdict.WORSE);
-        assertThat(new SequentialStoppingRule(0, checks).unresolvedRows(RunEvaluation.of(evaluate().run(), "", checks))).hasSize(3);
+        assertThat(new SequentialStoppingRule(0, checks)
+                        .unresolvedRows(RunEvaluation.of(evaluate().run(), "", checks)))
+                .hasSize(3);
     }
 
     @Test
@@ -120,8 +142,10 @@ class MergedTailTest {
 
         builder.closed(0, "tcp-nio", 1_000).closed(0, "udp", 1_000);
         assertThat(comparison("uds", Metrics.P50).isRequired()).isFalse();
-        assertThat(RunEvaluation.of(evaluate().run(), "", new RunChecks(List.of("p50"), 0, true, false)).comparisons())
-                .hasSize(2).allMatch(MetricComparison::isRequired);
+        assertThat(RunEvaluation.of(evaluate().run(), "", new RunChecks(List.of("p50"), 0, true, false))
+                        .comparisons())
+                .hasSize(2)
+                .allMatch(MetricComparison::isRequired);
     }
 
     @Test
@@ -131,7 +155,9 @@ class MergedTailTest {
                   "scorePercentiles": {"50.0": 1, "99.0": 17}, "rawData": [[1], [3]]}}]
                 """);
 
-        assertThat(RowMetrics.value(RunReader.read(file).rows().get(0), Metrics.P99).value()).isEqualTo(17_000);
+        assertThat(RowMetrics.value(RunReader.read(file).rows().get(0), Metrics.P99)
+                        .value())
+                .isEqualTo(17_000);
     }
 
     /** Adds one fork for each number of pauses, and returns all their latencies. */
@@ -149,7 +175,7 @@ class MergedTailTest {
     private long[] fork(int pauses) {
         long[] latenciesNs = PausingServer.STEADY.fork(random);
         for (int i = 0; i < 350 * pauses; i++) {
-            latenciesNs[i / 350 * 1_000 + i % 350] = 700 * MS - i % 350 * 2 * MS;
+            latenciesNs[i / 350 * 1_000 + i % 350] = 700 * MS - i % 350 * 2L * MS;
         }
         return latenciesNs;
     }
@@ -164,7 +190,9 @@ class MergedTailTest {
 
     private MetricComparison comparison(String transport, Metric metric) {
         return evaluate().comparisons().stream()
-                .filter(each -> each.row().transport().equals(transport) && each.metric().id().equals(metric.id()))
-                .findFirst().orElseThrow();
+                .filter(each -> each.row().transport().equals(transport)
+                        && each.metric().id().equals(metric.id()))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -1,20 +1,20 @@
 package io.fizeau.results.compare;
 
-import java.util.Arrays;
-import io.fizeau.results.run.Episodes;
-import java.nio.file.Files;
-import java.util.HashMap;
-import org.HdrHistogram.Histogram;
 import io.fizeau.results.HistogramLogFixture;
+import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.run.Episodes;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import io.fizeau.results.RunFolderBuilder;
-import java.util.SplittableRandom;
-import java.nio.file.StandardOpenOption;
-import java.util.TreeMap;
 import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
 
 /** Simulates the forks of an open loop whose server pauses, on a host that stalls for about 2 ms once per second. */
 record PausingServer(double pauseSeconds, double periodSeconds, boolean isPeriodic) {
@@ -53,15 +53,28 @@ record PausingServer(double pauseSeconds, double periodSeconds, boolean isPeriod
     }
 
     /** Adds a fork with its histogram log to a run in the given folder. */
-    static void addFork(RunFolderBuilder run, Path folder, int round, String transport, long[] latenciesNs, Map<String, Double> stalls) throws IOException {
+    static void addFork(
+            RunFolderBuilder run,
+            Path folder,
+            int round,
+            String transport,
+            long[] latenciesNs,
+            Map<String, Double> stalls)
+            throws IOException {
         Histogram histogram = histogram(latenciesNs);
         Map<String, Double> metrics = new HashMap<>(stalls);
         metrics.put("response:p50", (double) histogram.getValueAtPercentile(50));
         metrics.put("response:p99", (double) histogram.getValueAtPercentile(99));
         metrics.put("response:max", (double) histogram.getMaxValue());
-        List.of("scheduled", "accepted", "onTime").forEach(name -> metrics.put("messages:" + name, (double) latenciesNs.length));
+        List.of("scheduled", "accepted", "onTime")
+                .forEach(name -> metrics.put("messages:" + name, (double) latenciesNs.length));
         int index = run.manifest().get("forks").size();
-        run.customMetrics(round, "OpenLoopBenchmark.offered", Map.of("transport", transport, "rate", "" + RATE, "messageBytes", "32"), RATE, metrics);
+        run.customMetrics(
+                round,
+                "OpenLoopBenchmark.offered",
+                Map.of("transport", transport, "rate", "" + RATE, "messageBytes", "32"),
+                RATE,
+                metrics);
         Path log = HistogramLogFixture.write(folder, index, "response", RunFolderBuilder.OPEN_LOOP, latenciesNs);
         Files.writeString(log, '#' + episodes(latenciesNs).comment() + '\n', StandardOpenOption.APPEND);
     }

@@ -251,9 +251,13 @@ class RunEvaluationTest {
                 .extracting(RowKey::transport)
                 .containsExactlyInAnyOrder("baseline", "noisy");
         assertThat(evaluation.comparisons())
-                .filteredOn(comparison -> comparison.row().transport().equals("slow")).extracting(MetricComparison::verdict).containsExactly(Verdict.WORSE, Verdict.UNEQUAL_ROUNDS);
+                .filteredOn(comparison -> comparison.row().transport().equals("slow"))
+                .extracting(MetricComparison::verdict)
+                .containsExactly(Verdict.WORSE, Verdict.UNEQUAL_ROUNDS);
         assertThat(evaluate("slow").comparisons())
-                .filteredOn(comparison -> comparison.row().transport().equals("baseline")).extracting(MetricComparison::verdict).containsExactly(Verdict.BETTER, Verdict.UNEQUAL_ROUNDS);
+                .filteredOn(comparison -> comparison.row().transport().equals("baseline"))
+                .extracting(MetricComparison::verdict)
+                .containsExactly(Verdict.BETTER, Verdict.UNEQUAL_ROUNDS);
     }
 
     @Test

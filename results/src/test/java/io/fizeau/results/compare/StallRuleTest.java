@@ -1,17 +1,17 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.metric.Uncertainty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.Metrics;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -144,7 +144,8 @@ class StallRuleTest {
                 .toList();
 
         assertThat(rows).filteredOn(OpenLoopMetrics::isOpenLoop).isNotEmpty().allSatisfy(row -> {
-            assertThat(row.successfulForks()).anyMatch(fork -> Percentile.of(row, "p99").uncertainty(List.of(fork)) == Uncertainty.HOST_STALLS);
+            assertThat(row.successfulForks())
+                    .anyMatch(fork -> Percentile.of(row, "p99").uncertainty(List.of(fork)) == Uncertainty.HOST_STALLS);
             assertThat(RowMetrics.value(row, Metrics.P50).isUncertain()).isFalse();
         });
     }

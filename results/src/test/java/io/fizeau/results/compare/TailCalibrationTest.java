@@ -1,32 +1,32 @@
 package io.fizeau.results.compare;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.metric.MergedPercentile;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.Random;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
-import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Samples;
-import java.util.Set;
-import java.util.SplittableRandom;
 import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The error rates and the power of the comparison of merged percentiles, on simulated forks with rare pauses. */
 @Tag("release")
@@ -65,21 +65,26 @@ class TailCalibrationTest {
             fixedCount += differs(pool, 4, 0.95) ? 1 : 0;
             sequentialCount += IntStream.of(4, 6, 9, 15, 30).anyMatch(rounds -> differs(pool, rounds, 0.99)) ? 1 : 0;
         }
-        System.out.println(server + ": " + fixedCount + " fixed and " + sequentialCount + " sequential runs differ, of " + RUNS);
+        System.out.println(
+                server + ": " + fixedCount + " fixed and " + sequentialCount + " sequential runs differ, of " + RUNS);
 
         assertThat(Math.max(fixedCount, sequentialCount)).isLessThanOrEqualTo(RUNS / 20);
     }
 
     private static boolean differs(List<Samples> pool, int rounds, double level) {
         MergedPercentile baseline = MergedPercentile.of(pool.subList(0, rounds), 99);
-        return MergedPercentile.of(pool.subList(POOL_SIZE - rounds, POOL_SIZE), 99).ratioTo(baseline, rounds, level).isSignificant();
+        return MergedPercentile.of(pool.subList(POOL_SIZE - rounds, POOL_SIZE), 99)
+                .ratioTo(baseline, rounds, level)
+                .isSignificant();
     }
 
     /** A gate's default time limit allows four times the first four rounds. */
     @ParameterizedTest
     @CsvSource({"0.4, 8, 4", "0.14, 4, 4", "0.4, 8, 15", "0.14, 4, 15"})
-    void shouldFailTheGateOfAPausingServer(double pauseSeconds, double periodSeconds, int maxRounds, @TempDir Path folder) throws IOException {
-        RunFolderBuilder builder = new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("uds", "spinning");
+    void shouldFailTheGateOfAPausingServer(
+            double pauseSeconds, double periodSeconds, int maxRounds, @TempDir Path folder) throws IOException {
+        RunFolderBuilder builder =
+                new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("uds", "spinning");
         if (maxRounds > Verdict.MIN_ROUNDS) {
             builder.manifest().putPOJO("stopping", new StoppingStatus(0, 600, StoppingState.RESOLVED));
         }
@@ -90,10 +95,12 @@ class TailCalibrationTest {
         }
         Run pool = RunReader.read(builder.write());
 
-        List<GateOutcome> outcomes = Stream.generate(() -> gate(pool, maxRounds)).limit(RUNS).toList();
+        List<GateOutcome> outcomes =
+                Stream.generate(() -> gate(pool, maxRounds)).limit(RUNS).toList();
         int failedCount = Collections.frequency(outcomes, GateOutcome.REGRESSED);
         int passedCount = Collections.frequency(outcomes, GateOutcome.PASSED);
-        System.out.println(server + ", " + maxRounds + " rounds: " + failedCount + " failed, " + passedCount + " passed");
+        System.out.println(
+                server + ", " + maxRounds + " rounds: " + failedCount + " failed, " + passedCount + " passed");
 
         assertThat(passedCount).isLessThanOrEqualTo(RUNS / 20);
         assertThat(failedCount).isGreaterThanOrEqualTo(RUNS * 4 / 5);

@@ -85,8 +85,6 @@ class DiagnosisTest {
                 values.put(Counter.valueOf(parts[0]), Double.valueOf(parts[1]));
             }
         }
-        assertThat(Diagnosis.of(new Evidence(load, tail, values))
-                        .bottleneck())
-                .isEqualTo(expected);
+        assertThat(Diagnosis.of(new Evidence(load, tail, values)).bottleneck()).isEqualTo(expected);
     }
 }

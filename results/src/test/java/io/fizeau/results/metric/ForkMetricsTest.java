@@ -21,7 +21,6 @@ class ForkMetricsTest {
         assertThat(ForkMetrics.timeNs(fork)).isEqualTo(100);
     }
 
-
     @Test
     void shouldTakeTheRateOverALinkFromTheMeanGoodputOfTheIterations() {
         final ForkResult fork = only(new RunFolderBuilder(temp)

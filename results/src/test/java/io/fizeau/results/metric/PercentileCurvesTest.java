@@ -1,6 +1,5 @@
 package io.fizeau.results.metric;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,7 +71,8 @@ class PercentileCurvesTest {
         assertThat(curves().keySet()).startsWith("response", "service", "flight");
         final Run run = RunReader.read(folder);
         assertThat(PercentileCurves.read(run.rows().get(0), "service"::equals)
-                        .curves().keySet())
+                        .curves()
+                        .keySet())
                 .containsExactly("service");
     }
 
@@ -93,7 +94,9 @@ class PercentileCurvesTest {
                     .singleElement()
                     .asString()
                     .startsWith("histograms/000-service.hlog: ");
-            assertThat(read.curves().get("service")).extracting(point -> point.latency().forks().count()).containsOnly(1);
+            assertThat(read.curves().get("service"))
+                    .extracting(point -> point.latency().forks().count())
+                    .containsOnly(1);
         }
     }
 
@@ -105,8 +108,7 @@ class PercentileCurvesTest {
         Files.writeString(log, Files.readString(log).replaceFirst("HIST.{9}", "HISTxxxx"));
         final Run run = RunReader.read(folder);
 
-        assertThat(PercentileCurves.read(run.rows().get(0), latency -> true)
-                        .problems())
+        assertThat(PercentileCurves.read(run.rows().get(0), latency -> true).problems())
                 .containsExactly("histograms/000-service.hlog: interval 1 cannot be read");
     }
 
@@ -116,8 +118,7 @@ class PercentileCurvesTest {
         HistogramLogFixture.write(folder, 0, "service", RunFolderBuilder.ONE_WAY, THOUSAND, NEXT_THOUSAND);
         final Run run = RunReader.read(folder);
 
-        assertThat(PercentileCurves.read(run.rows().get(0), latency -> true)
-                        .problems())
+        assertThat(PercentileCurves.read(run.rows().get(0), latency -> true).problems())
                 .singleElement()
                 .asString()
                 .contains("belongs to a different benchmark than its fork");

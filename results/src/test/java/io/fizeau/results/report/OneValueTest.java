@@ -74,7 +74,8 @@ class OneValueTest {
         Row row = member.row();
         MetricValue table = evaluation.value(member, Metrics.P50);
         List<ChartPoint> medians = new CurveCharts()
-                        .points(row,
+                        .points(
+                                row,
                                 OpenLoopMetrics.isOpenLoop(row) ? "response" : "service",
                                 CurveCharts.hostFactor(evaluation, member),
                                 true)

@@ -1,6 +1,5 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.metric.Uncertainty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +9,7 @@ import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
@@ -55,10 +55,15 @@ class RunReportTest {
     void shouldMarkAnUncertainPercentileInsteadOfOmittingIt() {
         final Summary forks = Summary.of(5);
 
-        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, false, false), true, ""))
+        assertThat(ChartPoint.of(
+                        1, new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, false, false), true, ""))
                 .returns(5.0, ChartPoint::y)
                 .returns(PointKind.UNCERTAIN, ChartPoint::kind);
-        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, true, false), true, "")
+        assertThat(ChartPoint.of(
+                                1,
+                                new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, true, false),
+                                true,
+                                "")
                         .kind())
                 .isEqualTo(PointKind.VALID);
     }

@@ -15,7 +15,6 @@ class SummaryTest {
         assertThat(Summary.of(4, 1, 2, 10).median()).isEqualTo(3);
     }
 
-
     @Test
     void shouldBeAbsentWithoutValues() {
         assertThat(Summary.of(Double.NaN).isPresent()).isFalse();

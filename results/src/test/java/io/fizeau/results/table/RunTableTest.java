@@ -147,8 +147,7 @@ class RunTableTest {
                         .openLoop(0, "udp", "10k", 1_000, 980, 20, 8_000, 1e9),
                 OutputFormat.TEXT);
         assertThat(text).containsPattern("tcp-nio +1000/s +9.00 us +30.0 us +60.0 us +1.00 s +1.00 us +0 .*yes");
-        assertThat(text)
-                .containsPattern("udp +1000/s +8.00 us +>=1.00 s +>=2.00 s +1.00 s +1.00 us +20 .*yes \\[1\\]");
+        assertThat(text).containsPattern("udp +1000/s +8.00 us +>=1.00 s +>=2.00 s +1.00 s +1.00 us +20 .*yes \\[1\\]");
     }
 
     @Test

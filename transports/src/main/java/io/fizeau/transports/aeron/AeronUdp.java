@@ -71,10 +71,10 @@ public final class AeronUdp extends AeronTransport {
             AeronGroupMode.NONE,
             "group send of the suite fanout: dynamic multi-destination-cast, or IP multicast");
     private static final Option<GroupFlowControl> FLOW_CONTROL = Option.choice(
-            "fc",
-            GroupFlowControl.class,
-            GroupFlowControl.MIN,
-            "with group: the sender follows its slowest or its fastest receiver; max is not reliable")
+                    "fc",
+                    GroupFlowControl.class,
+                    GroupFlowControl.MIN,
+                    "with group: the sender follows its slowest or its fastest receiver; max is not reliable")
             .relieving(Relief.SLOW_SUBSCRIBER, GroupFlowControl.MAX);
     private static final Option<Boolean> RELIABLE = Option.flag(
             "reliable",

@@ -41,8 +41,8 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
      * Options that apply to one process only: those set by JMH or the launcher, and those that claim a port or an
      * output file.
      */
-    private static final Pattern PER_PROCESS_OPTIONS =
-            Pattern.compile("-Dfizeau\\.(notes|warmUpLimitMs|windowOffsetMs|heartbeat|plugins|home|terminal|columns)=.*|-Djmh\\..*"
+    private static final Pattern PER_PROCESS_OPTIONS = Pattern.compile(
+            "-Dfizeau\\.(notes|warmUpLimitMs|windowOffsetMs|heartbeat|plugins|home|terminal|columns)=.*|-Djmh\\..*"
                     + "|-DcompilerBlackholesEnabled=.*|-XX:(CompileCommandFile|ArchiveClassesAtExit|LogFile)=.*"
                     + "|-XX:\\+(LogCompilation|PrintAssembly)|-agentlib:jdwp.*|-Xrunjdwp.*"
                     + "|-(agentpath:|XX:StartFlightRecording).*file(name)?=(?!.*%p).*");
@@ -51,8 +51,8 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
      * Options that the runner adds for the processes of one host: network emulation, time slices, workload files, the
      * CDS archive, and the logs of GC pauses and of replaced libraries.
      */
-    private static final Pattern PER_HOST_OPTIONS =
-            Pattern.compile("-Dfizeau\\.(link|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds\\*=off"
+    private static final Pattern PER_HOST_OPTIONS = Pattern.compile(
+            "-Dfizeau\\.(link|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds\\*=off"
                     + "|-Xlog:gc,gc\\+phases,safepoint:file=.*%p\\.gc\":.*|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
 
     private static final Pattern QUOTED_WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");

@@ -57,8 +57,9 @@ public record SocketOptions(
             StandardOptions.liveness(Duration.ofSeconds(10), Duration.ofSeconds(3), Duration.ofHours(1));
 
     /** TCP_NODELAY. */
-    public static final Option<Boolean> NO_DELAY =
-            Option.flag("noDelay", true, "TCP_NODELAY: disables Nagle's algorithm").relieving(Relief.COALESCING, true);
+    public static final Option<Boolean> NO_DELAY = Option.flag(
+                    "noDelay", true, "TCP_NODELAY: disables Nagle's algorithm")
+            .relieving(Relief.COALESCING, true);
 
     /** SO_SNDBUF. */
     public static final Option<Integer> SEND_BUFFER =

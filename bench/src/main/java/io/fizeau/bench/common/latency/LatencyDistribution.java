@@ -1,13 +1,13 @@
 package io.fizeau.bench.common.latency;
 
 import io.fizeau.results.run.Episodes;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.io.Serializable;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;

@@ -35,7 +35,9 @@ public final class SafepointLog {
     /** Returns the pauses since the previous call; none if the JVM lacks the {@link #jvmOption}. */
     public static synchronized Safepoints drain() {
         try {
-            return LOG.isEmpty() ? Safepoints.NONE : parse(new String(LOG.get().readAllBytes(), StandardCharsets.US_ASCII));
+            return LOG.isEmpty()
+                    ? Safepoints.NONE
+                    : parse(new String(LOG.get().readAllBytes(), StandardCharsets.US_ASCII));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read the GC log", e);
         }
@@ -63,7 +65,8 @@ public final class SafepointLog {
                 }
             }
         }
-        return new Safepoints(new StallLog(gc.build().toArray()), new StallLog(other.build().toArray()));
+        return new Safepoints(
+                new StallLog(gc.build().toArray()), new StallLog(other.build().toArray()));
     }
 
     /** Returns the JVM option with which each process writes its log into a directory. */

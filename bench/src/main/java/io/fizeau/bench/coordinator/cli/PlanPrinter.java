@@ -117,7 +117,8 @@ record PlanPrinter(RunContext context) implements RunListener {
         final String limits =
                 sweep.limits().stream().map(limit -> " or " + limit.text()).collect(Collectors.joining());
         final String confirmation = sweep.isConfirmed()
-                ? ", confirmed by " + SweepPlan.CONFIRMATION_FORKS + " of " + SWEEP_TIME.format(sweep.confirmationTime())
+                ? ", confirmed by " + SweepPlan.CONFIRMATION_FORKS + " of "
+                        + SWEEP_TIME.format(sweep.confirmationTime())
                 : "";
         println("Sweep: " + NumberFormats.pluralize(plan.schedule().rows().size(), "row")
                 + ", from " + plan.experiment().get(SWEEP_FROM) + "/s until the rate" + limits

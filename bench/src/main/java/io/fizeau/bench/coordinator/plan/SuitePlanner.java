@@ -304,8 +304,8 @@ public final class SuitePlanner implements RowCatalog {
         final JmhArguments jmh =
                 ExperimentException.attributeTo("jmh", () -> JmhArguments.parse(settings.jmh(), settings.warmup()));
         final double iterations = (double) settings.rounds() * jmh.measurementIterations();
-        final long timeMs =
-                (long) Math.ceil(duration.isZero() ? minIterationMs(benchmark, iterations) : duration.toMillis() / iterations);
+        final long timeMs = (long)
+                Math.ceil(duration.isZero() ? minIterationMs(benchmark, iterations) : duration.toMillis() / iterations);
         if (benchmark.hasExplicitIterationTime()
                 || (duration.isZero() && timeMs <= jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS))) {
             return jmh;
@@ -317,7 +317,9 @@ public final class SuitePlanner implements RowCatalog {
 
     private static double minIterationMs(final SelectedBenchmark benchmark, final double iterationsPerRow) {
         if (!benchmark.workload().hasTrace()) {
-            return benchmark.suite().equals(TransportSuites.OPEN_LOOP) ? TAIL_DURATION.toMillis() / iterationsPerRow : 0;
+            return benchmark.suite().equals(TransportSuites.OPEN_LOOP)
+                    ? TAIL_DURATION.toMillis() / iterationsPerRow
+                    : 0;
         }
         long replayMs = 0;
         for (final PlannedSizes sizes : benchmark.workload().sizes()) {

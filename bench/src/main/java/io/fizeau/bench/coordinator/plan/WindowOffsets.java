@@ -40,7 +40,8 @@ public record WindowOffsets(Duration range) {
      * is evenly spread whenever a run stops, whereas random offsets can coincide.
      */
     public Duration inRound(final int round) {
-        return range.multipliedBy(Integer.toUnsignedLong(Integer.reverse(round))).dividedBy(1L << Integer.SIZE);
+        return range.multipliedBy(Integer.toUnsignedLong(Integer.reverse(round)))
+                .dividedBy(1L << Integer.SIZE);
     }
 
     Duration mean(final int rounds) {

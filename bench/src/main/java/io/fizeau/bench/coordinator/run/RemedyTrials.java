@@ -64,8 +64,8 @@ final class RemedyTrials {
         final RunEvaluation evaluation = RunEvaluation.of(run);
         final List<PlannedRow> queue = new ArrayList<>();
         rows.rows()
-                .forEach(row ->
-                        queue.addAll(Collections.nCopies(remedies(evaluation, row).size(), row)));
+                .forEach(row -> queue.addAll(
+                        Collections.nCopies(remedies(evaluation, row).size(), row)));
         for (final PlannedRow planned : rows.rows()) {
             final RowKey key = new RowKey(planned.benchmark(), planned.params());
             for (final Remedy remedy : remedies(evaluation, planned)) {
@@ -91,7 +91,9 @@ final class RemedyTrials {
     }
 
     private List<Remedy> remedies(final RunEvaluation evaluation, final PlannedRow planned) {
-        return evaluation.run().row(new RowKey(planned.benchmark(), planned.params()))
+        return evaluation
+                .run()
+                .row(new RowKey(planned.benchmark(), planned.params()))
                 .map(row -> Remedy.of(row, bottleneck(evaluation, row), rows.transport(planned)))
                 .orElse(List.of());
     }
@@ -124,7 +126,8 @@ final class RemedyTrials {
                 .findFirst()
                 .orElseThrow();
         final Metric metric = judgedMetric(evaluation, changed, bottleneck, remedy);
-        final Bottleneck next = Diagnosis.of(changed.row(), metric).orElseThrow().bottleneck();
+        final Bottleneck next =
+                Diagnosis.of(changed.row(), metric).orElseThrow().bottleneck();
         final Optional<MetricComparison> comparison = evaluation.comparison(changed, metric);
         final Validity validity = evaluation.validity(changed);
         final TrialOutcome outcome;
@@ -183,8 +186,10 @@ final class RemedyTrials {
 
     /** Returns what it costs a subscriber that the sender does not wait for it. */
     private static String gapsText(final Row row) {
-        final long gaps = Math.round(RowMetrics.value(row, Metrics.SUBSCRIBER_GAPS).value());
-        final long lost = Math.round(RowMetrics.value(row, Metrics.SUBSCRIBER_LOST).value());
+        final long gaps =
+                Math.round(RowMetrics.value(row, Metrics.SUBSCRIBER_GAPS).value());
+        final long lost =
+                Math.round(RowMetrics.value(row, Metrics.SUBSCRIBER_LOST).value());
         return gaps == 0
                 ? ""
                 : "; the bad subscriber lost " + NumberFormats.pluralize(lost, "message") + " in "

@@ -317,7 +317,10 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     private ChainedOptionsBuilder options(
-            final PlannedRow row, final List<Integer> indexes, final int round, final Optional<SliceSettings> sliceSettings) {
+            final PlannedRow row,
+            final List<Integer> indexes,
+            final int round,
+            final Optional<SliceSettings> sliceSettings) {
 
         final ChainedOptionsBuilder options =
                 baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, indexes.get(0), round, sliceSettings));

@@ -1,14 +1,13 @@
 package io.fizeau.bench.coordinator.sweep;
 
-import io.fizeau.results.metric.MergedPercentile;
-import io.fizeau.results.run.Samples;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.ArrivalPattern;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.Saturation;
+import io.fizeau.results.run.Samples;
 import io.fizeau.results.slo.SloLimit;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -173,7 +172,8 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
 
     /** Returns whether the whole confidence interval of a percentile is beyond its limit. A single fork has none. */
     private static boolean isExceededDespiteFewEpisodes(final List<LatencyDistribution> forks, final SloLimit limit) {
-        final List<Samples> clusters = forks.stream().map(fork -> Samples.of(fork.histogram())).toList();
+        final List<Samples> clusters =
+                forks.stream().map(fork -> Samples.of(fork.histogram())).toList();
         return MergedPercentile.of(clusters, limit.percentile()).lowNs() > limit.limitNs();
     }
 

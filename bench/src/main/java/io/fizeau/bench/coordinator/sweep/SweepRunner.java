@@ -150,8 +150,9 @@ public final class SweepRunner {
             return;
         }
         final StepEvaluation evaluation = evaluate(rowSweep, outcome, rate, duration);
-        final StepReport report =
-                rowSweep.isConfirming() ? rowSweep.onConfirmingFork(rate, evaluation) : rowSweep.onStep(rate, evaluation);
+        final StepReport report = rowSweep.isConfirming()
+                ? rowSweep.onConfirmingFork(rate, evaluation)
+                : rowSweep.onStep(rate, evaluation);
         recorder.onSweep(toManifestEntry());
         recorder.add(row, round, position, outcome.withNotes(report.notes()));
         progress.onMessage(title + report.text());
@@ -262,7 +263,9 @@ public final class SweepRunner {
         }
 
         int remainingConfirmingForks() {
-            return plan.isConfirmed() && nextRate().isPresent() ? SweepPlan.CONFIRMATION_FORKS - confirmingForkCount : 0;
+            return plan.isConfirmed() && nextRate().isPresent()
+                    ? SweepPlan.CONFIRMATION_FORKS - confirmingForkCount
+                    : 0;
         }
 
         int remainingSteps() {
@@ -294,7 +297,8 @@ public final class SweepRunner {
             final long traceMs = (long)
                     Math.ceil(1_000 * ReplayTrace.rowCountOf(baseRow.params()).orElse(0) / ratePerSecond);
             final Duration time = isConfirming() ? plan.confirmationTime() : durationForPercentilesAt(ratePerSecond);
-            return Duration.ofMillis(Math.max(time.toMillis(), Math.min(traceMs, ExperimentKeys.MAX_STEP_TIME.toMillis())));
+            return Duration.ofMillis(
+                    Math.max(time.toMillis(), Math.min(traceMs, ExperimentKeys.MAX_STEP_TIME.toMillis())));
         }
 
         /** Returns the step duration that gives the percentiles enough tail samples. */
@@ -323,9 +327,7 @@ public final class SweepRunner {
             forksAt(ratePerSecond).add(metrics);
             final SustainedRateCriterion forkCriterion = isConfirming() ? criterion.withoutLimits() : criterion;
             final StepEvaluation evaluation = forkCriterion.evaluate(
-                    metrics,
-                    Arrivals.parse(plan.arrivals(), offeredPerSecond, 0),
-                    duration.toNanos() / NS_PER_SECOND);
+                    metrics, Arrivals.parse(plan.arrivals(), offeredPerSecond, 0), duration.toNanos() / NS_PER_SECOND);
             if (evaluation.outcome() == StepOutcome.FAIL
                     && new LinkLoad(label -> StepMetrics.score(result, label)).isRelayLimited()) {
                 return new StepEvaluation(StepOutcome.FAIL, "the link emulator was too slow", true, true);
@@ -357,7 +359,8 @@ public final class SweepRunner {
 
         StepReport onStep(final double ratePerSecond, final StepEvaluation evaluation) {
             final String text = describe(ratePerSecond, evaluation);
-            if (evaluation.outcome() == StepOutcome.INCONCLUSIVE && tryExtend(ratePerSecond, durationAt(ratePerSecond))) {
+            if (evaluation.outcome() == StepOutcome.INCONCLUSIVE
+                    && tryExtend(ratePerSecond, durationAt(ratePerSecond))) {
                 final double extendedNs = (double) durationAt(ratePerSecond).toNanos();
                 return new StepReport(
                         Map.of(OUTCOME_NOTE, "extended", REASON_NOTE, evaluation.reason()),
@@ -431,7 +434,8 @@ public final class SweepRunner {
 
         /** Returns the current result for the manifest. */
         BracketEntry result() {
-            final RateBracket bracket = confirmation.map(RateConfirmation::bracket).orElseGet(search::bracket);
+            final RateBracket bracket =
+                    confirmation.map(RateConfirmation::bracket).orElseGet(search::bracket);
             final Map<String, String> params = new LinkedHashMap<>(baseRow.params());
             params.remove(RATE);
             final double failedRate = bracket.failedPerSecond();

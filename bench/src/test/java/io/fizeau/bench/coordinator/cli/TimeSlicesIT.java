@@ -58,9 +58,8 @@ class TimeSlicesIT {
         });
         assertThat(forks().filter(fork -> fork.secondary("service:max").isPresent()))
                 .hasSize(2)
-                .allSatisfy(
-                        fork -> assertThat(fork.latencies().samples("service").count())
-                                .isPositive());
+                .allSatisfy(fork ->
+                        assertThat(fork.latencies().samples("service").count()).isPositive());
     }
 
     @ParameterizedTest

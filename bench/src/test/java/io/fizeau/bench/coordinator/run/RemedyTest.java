@@ -43,11 +43,16 @@ class RemedyTest {
                   "primaryMetric": {"score": 1, "scoreUnit": "ops/s", "rawData": [[1]]},
                   "secondaryMetrics": {"queue:blocking": {"score": %s, "scoreUnit": "fraction", "rawData": [[%s]]}}}]
                 """.formatted(blockingQueue, blockingQueue));
-        Row row = new Row(key, RunReader.read(results).rows().get(0).forks(), Optional.of(TransportSuites.OPEN_LOOP.descriptor()));
+        Row row = new Row(
+                key,
+                RunReader.read(results).rows().get(0).forks(),
+                Optional.of(TransportSuites.OPEN_LOOP.descriptor()));
 
-        List<Remedy> remedies = Remedy.of(row, bottleneck, Transports.installed().resolve(spec));
+        List<Remedy> remedies =
+                Remedy.of(row, bottleneck, Transports.installed().resolve(spec));
 
-        assertThat(remedies.stream().map(Remedy::text).collect(Collectors.joining(" "))).isEqualTo(expected);
+        assertThat(remedies.stream().map(Remedy::text).collect(Collectors.joining(" ")))
+                .isEqualTo(expected);
         assertThat(remedies).allMatch(remedy -> remedy.testsDiagnosis() == (bottleneck == Bottleneck.RECEIVER));
     }
 }

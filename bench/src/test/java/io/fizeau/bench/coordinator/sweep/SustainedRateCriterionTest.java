@@ -68,7 +68,8 @@ class SustainedRateCriterionTest {
 
     @Test
     void shouldToleratePoissonVariance() {
-        StepMetrics metrics = new StepMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0.005, 0);
+        StepMetrics metrics =
+                new StepMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0.005, 0);
 
         assertThat(NO_SLO.evaluate(metrics, Arrivals.parse("poisson", 10_000, 0), 1)
                         .outcome())
@@ -148,7 +149,13 @@ class SustainedRateCriterionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, p99=5ms, PASS", "1, p99=5ms, INCONCLUSIVE", "4, p99=5ms, FAIL", "4, p99=1s, PASS", "1, max=5ms, FAIL"})
+    @CsvSource({
+        "0, p99=5ms, PASS",
+        "1, p99=5ms, INCONCLUSIVE",
+        "4, p99=5ms, FAIL",
+        "4, p99=1s, PASS",
+        "1, max=5ms, FAIL"
+    })
     void shouldJudgeRarePausesOnTheMergedForksWithoutBlamingTheGenerator(int pauses, String slo, StepOutcome expected) {
         List<StepMetrics> forks = IntStream.range(0, 4)
                 .mapToObj(fork -> tail(20_000, 400_000_000, fork < pauses ? 500 : 0, 1))

@@ -29,7 +29,13 @@ class FanOutIT extends DifferentialCases {
 
     @Override
     Map<String, Executable> fixedCases() {
-        return Map.of("overload", this::checkOverload, "distant-duplicates", this::checkDistantDuplicates, "slow-subscriber-remedy", this::checkRemedy);
+        return Map.of(
+                "overload",
+                this::checkOverload,
+                "distant-duplicates",
+                this::checkDistantDuplicates,
+                "slow-subscriber-remedy",
+                this::checkRemedy);
     }
 
     private void checkRemedy() throws Exception {

@@ -90,7 +90,8 @@ class TailsIT extends DifferentialCases {
                         .formatted(
                                 title,
                                 isGc ? "GC" : "sleep",
-                                NumberFormats.duration(LongStream.of(pausesNs).average().orElseThrow()),
+                                NumberFormats.duration(
+                                        LongStream.of(pausesNs).average().orElseThrow()),
                                 pauseMs,
                                 periodMs,
                                 NumberFormats.duration(expectedNs)),
@@ -128,7 +129,8 @@ class TailsIT extends DifferentialCases {
     }
 
     private static void print(String title, CommandResult result) {
-        System.out.println("  " + title + ": p99 " + RowMetrics.value(result.row(), Metrics.P99).text() + "; "
+        System.out.println("  " + title + ": p99 "
+                + RowMetrics.value(result.row(), Metrics.P99).text() + "; "
                 + result.diagnosis().text() + "; " + result.folder());
     }
 
@@ -139,7 +141,10 @@ class TailsIT extends DifferentialCases {
         double highNs = (double) LongStream.of(pausesNs).max().orElseThrow();
         while (highNs - lowNs > 1) {
             double waitNs = (lowNs + highNs) / 2;
-            if (LongStream.of(pausesNs).mapToDouble(pauseNs -> Math.max(0, pauseNs - waitNs)).sum() > tailNs) {
+            if (LongStream.of(pausesNs)
+                            .mapToDouble(pauseNs -> Math.max(0, pauseNs - waitNs))
+                            .sum()
+                    > tailNs) {
                 lowNs = waitNs;
             } else {
                 highNs = waitNs;
@@ -151,7 +156,8 @@ class TailsIT extends DifferentialCases {
     /** Returns the printed p99 of a valid row, which must equal that of HdrHistogram's log processor to its three digits. */
     private static double checkedP99Ns(CommandResult result, Path directory) throws IOException {
         List<String> intervals = new ArrayList<>();
-        try (DirectoryStream<Path> logs = Files.newDirectoryStream(result.folder().resolve("histograms"), "*-response.hlog")) {
+        try (DirectoryStream<Path> logs =
+                Files.newDirectoryStream(result.folder().resolve("histograms"), "*-response.hlog")) {
             for (Path log : logs) {
                 intervals.addAll(Files.readAllLines(log));
             }

@@ -57,8 +57,8 @@ class TcpGoodputIT extends DifferentialCases {
 
     /** After an idle period, CUBIC's window holds only half of the message, which then takes two round trips. BBR takes 1.5. */
     private void checkCongestionControl() throws Exception {
-        CommandResult result =
-                fizeau("run --suites openloop --transports tcp-nio --sizes 64KiB/32 --rates 2 --duration 5s --impair delay=25ms");
+        CommandResult result = fizeau(
+                "run --suites openloop --transports tcp-nio --sizes 64KiB/32 --rates 2 --duration 5s --impair delay=25ms");
         assertBetween(result.value("p50") / 1e6, 100, 110);
         assertThat(result.text()).contains("congestion=cubic");
         result.assertEstimate();
