@@ -30,7 +30,6 @@ public final class OpenLoopMetrics {
         return row.suite().filter(suite -> suite.loop() == LoadModel.OPEN).isPresent();
     }
 
-
     /**
      * Returns a message counter of the fork.
      *

@@ -70,7 +70,7 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
      * The typical duration of the adaptive warm-up, including the waits for the JIT compilers. It is used to estimate
      * run times.
      */
-    private static final Duration JIT_WARM_UP_ESTIMATE = Duration.ofMillis(4_650);
+    static final Duration JIT_WARM_UP_ESTIMATE = Duration.ofMillis(4_650);
 
     /** Parses JMH's options for a fork without a preset. */
     public static JmhArguments parse(final List<String> arguments) {
