@@ -275,9 +275,11 @@ final class ScenarioGrouper {
         if (!run.hasManifest() || comparedValue(suite, row).isEmpty()) {
             return Optional.empty();
         }
-        final List<Row> rows =
+        final List<Row> plainRows =
                 scenario.stream().filter(other -> !showsEffect(suite, other)).toList();
-        if (showsEffect(suite, row)) {
+        // In a trial of --why, all rows can have the qualifier.
+        final List<Row> rows = plainRows.isEmpty() ? scenario : plainRows;
+        if (showsEffect(suite, row) && !plainRows.isEmpty()) {
             return rows.stream()
                     .filter(other -> comparedValue(suite, other).equals(comparedValue(suite, row)))
                     .filter(other -> LinkParameter.TCP_SETTINGS.stream()

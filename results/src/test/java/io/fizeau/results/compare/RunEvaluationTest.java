@@ -309,4 +309,18 @@ class RunEvaluationTest {
                                         + scenario.member(key).name())))
                 .toList();
     }
+
+    @Test
+    void shouldCompareTransportsIfAllRowsHaveASlowSubscriber(@TempDir Path trial) {
+        SuiteDescriptor fanOut = StoredSuites.of("io.fizeau.studies.scale.fanout.FanOutBenchmark.published")
+                .orElseThrow();
+        new SuiteRunBuilder(trial)
+                .row(fanOut, Map.of("transport", "aeron-udp", "slowSubscriber", "700"), 3)
+                .row(fanOut, Map.of("transport", "aeron-udp?fc=max", "slowSubscriber", "700"), 1)
+                .write();
+
+        assertThat(RunEvaluation.of(RunReader.read(trial)).comparisons().get(0))
+                .returns("aeron-udp?fc=max", comparison -> comparison.row().transport())
+                .returns(Verdict.BETTER, MetricComparison::verdict);
+    }
 }
