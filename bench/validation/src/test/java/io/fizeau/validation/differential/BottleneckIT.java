@@ -16,6 +16,7 @@ import io.fizeau.validation.fault.PauseFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
@@ -127,9 +128,11 @@ class BottleneckIT extends DifferentialCases {
 
     private void checkServerGc() throws Exception {
         Path log = home.resolve("pauses.txt");
-        CommandResult result = openLoop("--jvm-args=" + FullGcAgent.jvmOption(140, 4_000, log) + " -- -r 12s");
+        CommandResult result = openLoop("--jvm-args=" + FullGcAgent.jvmOption(140, 2_000, log) + " -- -r 12s");
         assertThat(result.text()).containsPattern("limited by GC pauses: p99: \\d GC pauses in the server, up to");
-        double expectedNs = TailsIT.impliedP99Ns(PauseFile.read(log), 4_000);
+        long[] pausesNs = PauseFile.read(log);
+        System.out.println("  pauses in ns: " + Arrays.toString(pausesNs));
+        double expectedNs = TailsIT.impliedP99Ns(pausesNs, 2_000);
         assertBetween(result.value("p99"), 0.7 * expectedNs, 1.3 * expectedNs);
         assertThat(result.secondary(StallMetrics.MAX)).isLessThan(expectedNs / 2);
     }

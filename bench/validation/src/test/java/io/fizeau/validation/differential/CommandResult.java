@@ -42,7 +42,8 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
         Path home = Files.createTempDirectory(directory, "home");
         Files.createSymbolicLink(
                 home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
-        String command = commandLine.replaceFirst(" ", " --skip-tck ");
+        // A trial needs valid rows.
+        String command = commandLine.contains("--why") ? commandLine : commandLine.replaceFirst(" ", " --skip-tck ");
         System.out.println("  ./fizeau " + command.replaceAll("\\S*[?&]\\S*", "'$0'"));
         String text = execute(home, command.split(" ", -1));
         try (Stream<Path> files = Files.walk(home)) {

@@ -36,7 +36,7 @@ class FanOutIT extends DifferentialCases {
         CommandResult result = fizeau(
                 "run --suites fanout --transports aeron-udp?group=multicast --why -- -w 1s -r 3s -p subscribers=3 -p slowSubscriber=700");
         assertThat(result.text().replaceAll("\\s+", " "))
-                .containsPattern("with fc=max: .*the bad subscriber lost \\S+ messages in \\d+ gap")
+                .containsPattern("with fc=max: [^;]*faster[^;]*; the bad subscriber lost \\S+ messages in \\d+ gap")
                 .doesNotContain("--flamegraph");
     }
 

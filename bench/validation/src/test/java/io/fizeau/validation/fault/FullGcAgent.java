@@ -17,15 +17,12 @@ import java.util.jar.JarOutputStream;
 
 /** A Java agent that gives the server's JVM periodic full GCs of about a chosen length, at a random phase. */
 public final class FullGcAgent {
-    /** These objects alone take less than half of the pause. */
-    private static final int OBJECTS_PER_MS = 2_000;
+    private static final int OBJECTS_PER_ARRAY = 10_000;
 
-    private static final int REFERENCES_PER_ARRAY = 1 << 16;
+    /** 300 MB, which fit into the old generation of a fork's heap. */
+    private static final int MAX_ARRAYS = 1_500;
 
-    /** 256 MiB, which fit into the old generation of a fork's heap. */
-    private static final int MAX_ARRAYS = 1 << 10;
-
-    private static final int CALIBRATION_STEPS = 3;
+    private static final int CALIBRATION_ARRAYS = 100;
     private static final List<Object[]> LIVE = new ArrayList<>();
 
     private FullGcAgent() {}
@@ -48,9 +45,10 @@ public final class FullGcAgent {
     }
 
     /** Starts the collections if this JVM is a server. */
-    public static void premain(final String options) {
+    public static void premain(final String options) throws IOException, InterruptedException {
         if (System.getProperty("sun.java.command", "").contains("ServerMain")) {
             final String[] values = options.split(":", 3);
+            prioritizeCollector();
             fillHeap(Integer.parseInt(values[0]));
             final long periodNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(values[1]));
             final Thread thread = new Thread(() -> collectPeriodically(periodNs, Path.of(values[2])), "full-gc");
@@ -59,26 +57,30 @@ public final class FullGcAgent {
         }
     }
 
-    /** References to random objects take the collector much time for little memory. */
-    private static void fillHeap(final int pauseMs) {
-        final Object[] objects = new Object[pauseMs * OBJECTS_PER_MS];
-        Arrays.setAll(objects, i -> new Object());
-        LIVE.add(objects);
-        final SplittableRandom random = new SplittableRandom(1);
-        final long baseNs = collect();
-        double arrays = pauseMs / 8.0;
-        for (int step = 0; step < CALIBRATION_STEPS; step++) {
-            if (step > 0) {
-                arrays *= Math.min(4, (pauseMs * 1e6 - baseNs) / Math.max(1, collect() - baseNs));
-            }
-            final int count = (int) Math.max(1, Math.min(MAX_ARRAYS, arrays));
-            while (LIVE.size() < count) {
-                final Object[] references = new Object[REFERENCES_PER_ARRAY];
-                Arrays.setAll(references, i -> objects[random.nextInt(objects.length)]);
-                LIVE.add(references);
-            }
-            LIVE.subList(count, LIVE.size()).clear();
+    /** Keeps the JIT compilers from prolonging the pauses of the warm-up, which count in the reference. It needs root. */
+    private static void prioritizeCollector() throws IOException, InterruptedException {
+        final String script = "renice -n -20 -p $(grep -lx 'VM Thread' /proc/$PPID/task/*/comm | cut -d/ -f5)";
+        if (new ProcessBuilder("sh", "-c", script).start().waitFor() != 0) {
+            System.err.println("cannot raise the priority of the VM thread, so the length of the pauses may vary");
         }
+    }
+
+    private static void fillHeap(final int pauseMs) {
+        retain(CALIBRATION_ARRAYS);
+        for (int step = 0; step < 2; step++) {
+            final double msPerArray = collect() / 1e6 / LIVE.size();
+            retain((int) Math.min(MAX_ARRAYS, Math.ceil(pauseMs / msPerArray)));
+        }
+    }
+
+    private static void retain(final int arrays) {
+        while (LIVE.size() < arrays) {
+            final Object[] objects = new Object[OBJECTS_PER_ARRAY];
+            Arrays.setAll(objects, i -> new Object());
+            LIVE.add(objects);
+        }
+        LIVE.subList(arrays, LIVE.size()).clear();
+        collect(); // the first collection also moves the objects
     }
 
     private static void collectPeriodically(final long periodNs, final Path log) {
