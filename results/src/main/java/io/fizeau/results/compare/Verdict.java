@@ -32,7 +32,7 @@ public enum Verdict {
     /** The merged percentiles of the sides have met different conditions on the host. */
     UNEQUAL_ROUNDS("unequal rounds", "a tail is compared only if both rows cover the same rounds"),
     /** Host stalls determine the value of one side, and can explain the difference. */
-    HOST_STALLS("host stalls", "host stalls can determine the value"),
+    HOST_STALLS("CPU stalls", "CPU stalls can determine the value"),
     /** A tail percentile comes from time slices, whose boundaries need not delay both sides equally. */
     SLICED_TAIL("sliced tail", "time slices can raise the tails of the two sides differently (use --no-slices)"),
     /** The transports differ, and a socket buffer that the kernel capped limits the row. */

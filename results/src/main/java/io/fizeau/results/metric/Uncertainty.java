@@ -7,7 +7,7 @@ public enum Uncertainty {
     /** The value is noisy, but its confidence interval includes that noise. */
     FEW_EPISODES("fewer than ten messages or episodes lie beyond it"),
     /** See {@link StallRule}. */
-    HOST_STALLS("host stalls can determine it"),
+    HOST_STALLS("CPU stalls can determine it"),
     /** The load generator's own delay is a significant part of the value. */
     SCHEDULE_LAG("the schedule lag is high"),
     /** The percentile is beyond {@link Percentile#MAX_SLICED_PERCENT}. */

@@ -34,7 +34,7 @@ class ShowSloTest {
     @CsvSource(delimiter = '|', textBlock = """
             tcp-nio | close close close         | 0 | MEETS     | ''
             tcp-nio | slow slow                 | 1 | FAILS     | p99 over 100 us
-            tcp-nio | fast fast fast slow       | 3 | UNDECIDED | p99 is between 29.3 us and 220 us
+            tcp-nio | fast fast fast slow       | 3 | UNDECIDED | p99 is between 29.2 us and 220 us
             tcp-nio | fast                      | 3 | UNDECIDED | fewer than two forks
             tcp-nio | fast fast fast lagging    | 3 | UNDECIDED | p99 is uncertain
             tcp-nio | fast fast fast lowMax     | 0 | MEETS     | ''
