@@ -108,7 +108,7 @@ class Data:
 
         Only rows with equal ``machine`` and ``scenario`` belong in one chart. ``machine`` describes the host and the
         network, and ``scenario`` is the benchmark with all parameters except the transport and the variant.
-        ``uncertain`` is true if the value of any fork is.
+        ``uncertain`` is true if tables mark the value with ``~``.
         """
         runs = self.runs.assign(started_at=pd.to_datetime(self.runs.started_at.map(pd.Timestamp), utc=True))
         runs["machine"] = [
@@ -116,7 +116,7 @@ class Data:
                       if pd.notna(part))
             for r in runs.itertuples()
         ]
-        uncertain = self.values(self.rows, metric).groupby(["run", "row"]).uncertain.any().reset_index()
+        uncertain = self.metrics.query("metric == @metric")[["run", "row", "uncertain"]]
         rows = self.summary(self.rows, metric).merge(uncertain, on=["run", "row"])
         rows = rows.merge(runs[["run", "started_at", "machine"]].dropna(), on="run")
         rows["title"] = (rows.suite.fillna(rows.benchmark) + ", " + rows.scenario).str.strip(", ")

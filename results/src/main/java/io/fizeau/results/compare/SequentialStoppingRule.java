@@ -2,6 +2,7 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.metric.JarMetrics;
 import io.fizeau.results.metric.MergedPercentile;
+import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
@@ -132,7 +133,9 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
 
     /** Returns whether more rounds have a fair chance to show a regression beyond the gate's threshold. */
     private static boolean looksWorse(final MetricComparison comparison) {
-        return comparison.looksBeyondThreshold() && comparison.ratio().pValue() < PROMISING_P_VALUE;
+        return comparison.looksBeyondThreshold()
+                && (comparison.ratio().pValue() < PROMISING_P_VALUE
+                        || comparison.value().uncertainty() == Uncertainty.FEW_EPISODES);
     }
 
     /** Returns whether the row's last two forks have failed, after which the runner abandons it. */

@@ -86,6 +86,11 @@ public record Percentile(String latencyName, String percentileName) implements F
         if (forks.isEmpty() || forks.stream().anyMatch(Saturation::isSaturated)) {
             return Uncertainty.NONE; // a queue is a single episode, but the percentile is a valid lower bound
         }
+        if (isMerged()
+                && lacksSamples(forks)
+                && forks.stream().anyMatch(fork -> fork.latencies().logs().containsKey(distributionName()))) {
+            return Uncertainty.UNUSABLE_LOG;
+        }
         final MergedPercentile merged = ofAllMessages(forks);
         if (isMessageLatency() && StallRule.canDetermine(forks, merged)) {
             return Uncertainty.HOST_STALLS;
@@ -99,6 +104,10 @@ public record Percentile(String latencyName, String percentileName) implements F
         return percent() == 100 || isSupported(forks, merged) ? Uncertainty.NONE : Uncertainty.FEW_EPISODES;
     }
 
+    private boolean lacksSamples(final List<ForkResult> forks) {
+        return forks.stream().anyMatch(fork -> samples(fork).count() == 0);
+    }
+
     private boolean isMessageLatency() {
         return List.of(CLOSED_LOOP, RESPONSE, SERVICE).contains(latencyName)
                 || SizeClass.ofMetric(latencyName).isPresent();
@@ -110,7 +119,7 @@ public record Percentile(String latencyName, String percentileName) implements F
     }
 
     private boolean isSupported(final List<ForkResult> forks, final MergedPercentile merged) {
-        if (forks.stream().anyMatch(fork -> samples(fork).count() == 0)) {
+        if (lacksSamples(forks)) {
             return forks.stream().allMatch(this::isSupportedInFile);
         }
         long count = 0;

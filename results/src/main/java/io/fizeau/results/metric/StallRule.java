@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Samples;
@@ -40,7 +41,8 @@ public final class StallRule {
         double explainedTailCount = 0;
         for (int i = 0; i < forks.size(); i++) {
             final Samples samples = percentile.clusters().get(i);
-            final double delayedFraction = delayedFraction(forks.get(i));
+            final double delayedFraction =
+                    delayedFraction(forks.get(i)) * shareOfLongStalls(forks.get(i), percentile.valueNs());
             final long tailOfFork = samples.countAbove(Math.nextDown(percentile.valueNs()));
             count += samples.count();
             delayedCount += Double.isNaN(delayedFraction) ? 0 : delayedFraction * samples.count();
@@ -51,6 +53,17 @@ public final class StallRule {
         return delayedCount / count > (100 - percentile.percent()) / 100
                 && 2 * explainedTailCount >= tailCount
                 && forks.stream().anyMatch(fork -> percentile.valueNs() <= maxDelayNs(fork));
+    }
+
+    /** Returns the share of the timeline's stalled time that is in stalls long enough to explain a latency; 1 if it has none. */
+    private static double shareOfLongStalls(final ForkResult fork, final double latencyNs) {
+        double totalNs = 0;
+        double longNs = 0;
+        for (final long stallNs : fork.latencies().disturbancesNs(DisturbanceKind.HOST_STALL)) {
+            totalNs += stallNs;
+            longNs += MAX_DELAY_IN_LONGEST_STALLS * stallNs >= latencyNs ? stallNs : 0;
+        }
+        return totalNs > 0 ? longNs / totalNs : 1;
     }
 
     /** Returns the highest latency that the fork's stalls can explain, or NaN if it recorded no stalls. */

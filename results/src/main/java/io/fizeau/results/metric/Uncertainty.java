@@ -6,6 +6,8 @@ public enum Uncertainty {
     NONE(""),
     /** The value is noisy, but its confidence interval includes that noise. */
     FEW_EPISODES("fewer than ten messages or episodes lie beyond it"),
+    /** The value is that of the slowest fork, because the others cannot be merged with it. */
+    UNUSABLE_LOG("a histogram log is missing or corrupt"),
     /** See {@link StallRule}. */
     HOST_STALLS("CPU stalls can determine it"),
     /** The load generator's own delay is a significant part of the value. */

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 final class RunDocument {
     /** The meaning of {@code ~}, for the legend of every table. */
     static final String UNCERTAINTY_LEGEND =
-            "CPU stalls can determine it, fewer than ten messages or episodes lie beyond the percentile (measure for longer), schedule lag is high, or it is beyond p99 and time-sliced.";
+            "CPU stalls can determine it, fewer than ten messages or episodes lie beyond the percentile (raise --duration), schedule lag is high, or it is beyond p99 and time-sliced.";
 
     private static final String RESCALED_LEGEND =
             "* marks a row that stopped early: its ratio times the baseline's value in all rounds.";

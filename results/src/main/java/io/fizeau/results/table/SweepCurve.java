@@ -6,6 +6,9 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
+import io.fizeau.results.run.SweepResult;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.util.Comparator;
 import java.util.List;
@@ -85,11 +88,16 @@ public record SweepCurve(
 
     /** Returns what limits the lowest rate that failed; empty if none failed, or the suite has no diagnosis. */
     Optional<Diagnosis> diagnosis(final Run run) {
+        final List<String> limits = run.manifest().sweep().map(SweepResult::slo).orElse(List.of());
+        final Optional<Metric> limited = Metrics.PERCENTILES.stream()
+                .filter(name -> limits.stream().anyMatch(limit -> limit.startsWith(name + '=')))
+                .reduce((lower, higher) -> higher)
+                .map(Metrics::percentile);
         return run.rows().stream()
                 .filter(row ->
                         contains(row) && row.key().number(RATE) == bracket().failedPerSecond())
                 .findFirst()
-                .flatMap(Diagnosis::of)
+                .flatMap(row -> limited.isPresent() ? Diagnosis.of(row, limited.get()) : Diagnosis.of(row))
                 .map(diagnosis -> diagnosis.bottleneck() == Bottleneck.OFFERED_RATE
                         ? new Diagnosis(Bottleneck.UNKNOWN, "the rate failed before anything was saturated")
                         : diagnosis);

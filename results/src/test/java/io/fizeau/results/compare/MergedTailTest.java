@@ -7,10 +7,13 @@ import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.Uncertainty;
+import io.fizeau.results.run.DisturbanceKind;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
+import io.fizeau.results.run.TimelineBin;
 import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.slo.SloVerdict;
 import io.fizeau.results.suite.Metric;
@@ -158,6 +161,50 @@ class MergedTailTest {
         assertThat(RowMetrics.value(RunReader.read(file).rows().get(0), Metrics.P99)
                         .value())
                 .isEqualTo(17_000);
+    }
+
+    @Test
+    void shouldNotStopAGateWhileAFewPausesMakeTheTailLookWorse() throws IOException {
+        add("tcp-nio", 0, 0, 0, 0);
+        add("uds", 0, 1, 0, 1);
+        for (int round = 0; round < 4; round++) {
+            builder.closed(round, "tcp-nio", 1_000).closed(round, "udp", 1_000);
+        }
+        RunChecks gate = new RunChecks(List.of(), 0, true, false);
+
+        assertThat(new SequentialStoppingRule(0, gate)
+                        .unresolvedRows(RunEvaluation.of(evaluate().run(), "", gate)))
+                .extracting(RowKey::transport)
+                .containsExactlyInAnyOrder("tcp-nio", "uds");
+    }
+
+    @Test
+    void shouldNotBlameStallsOfWhichMostAreTooShort() throws IOException {
+        PausingServer.addFork(
+                builder,
+                folder,
+                0,
+                "tcp-nio",
+                fork(3),
+                Map.of(StallMetrics.FRACTION, 0.03, StallMetrics.MAX, 200.0 * MS));
+        assertThat(p99().uncertainty()).isEqualTo(Uncertainty.HOST_STALLS);
+
+        StringBuilder timeline = new StringBuilder(TimelineBin.CSV_HEADER + '\n');
+        for (int bin = 0; bin < 100; bin++) {
+            Map<DisturbanceKind, Long> stall = Map.of(DisturbanceKind.HOST_STALL, (bin == 0 ? 200 : 10) * MS);
+            timeline.append(new TimelineBin(bin * MS, MS, 1, 1, 1, stall).csvLine())
+                    .append('\n');
+        }
+        builder.write("histograms/000-timeline.csv", timeline.toString());
+        assertThat(p99().uncertainty()).isEqualTo(Uncertainty.FEW_EPISODES);
+    }
+
+    @Test
+    void shouldMarkATailThatLacksALog() throws IOException {
+        add("tcp-nio", 3, 3, 3, 3);
+        Files.delete(folder.resolve("histograms/002-response.hlog"));
+
+        assertThat(p99().uncertainty()).isEqualTo(Uncertainty.UNUSABLE_LOG);
     }
 
     /** Adds one fork for each number of pauses, and returns all their latencies. */

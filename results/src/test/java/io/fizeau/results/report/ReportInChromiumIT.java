@@ -180,7 +180,7 @@ class ReportInChromiumIT {
         chromium.await("document.querySelector('#percentiles .legend .at').textContent === 'percentile 99 %'");
         assertThat(chromium.eval("document.querySelector('#percentiles .legend output').textContent")
                         .asText())
-                .matches("[\\d.]+ us \\([\\d.]+ us - [\\d.]+ us\\), 200 beyond");
+                .matches("[\\d.]+ us \\([\\d.]+ us - [\\d.]+ us\\), 1200 beyond");
 
         chromium.eval("document.querySelector('#percentiles .plot').focus()");
         chromium.call(
@@ -199,7 +199,7 @@ class ReportInChromiumIT {
         assertThat(rows.get(0)).extracting(JsonNode::asText).containsExactly("percentile", "tcp-nio", "aeron-udp");
         assertThat(rows).anySatisfy(row -> {
             assertThat(row.get(0).asText()).isEqualTo("99 %");
-            assertThat(row.get(1).asText()).matches("[\\d.]+ us \\([\\d.]+ us - [\\d.]+ us\\), 200 beyond");
+            assertThat(row.get(1).asText()).matches("[\\d.]+ us \\([\\d.]+ us - [\\d.]+ us\\), 1200 beyond");
         });
     }
 

@@ -117,7 +117,7 @@ record PlanPrinter(RunContext context) implements RunListener {
         final String limits =
                 sweep.limits().stream().map(limit -> " or " + limit.text()).collect(Collectors.joining());
         final String confirmation = sweep.isConfirmed()
-                ? ", confirmed by " + SweepPlan.CONFIRMATION_FORKS + " of "
+                ? ", confirmed by " + SweepPlan.CONFIRMATION_FORKS + " forks of "
                         + SWEEP_TIME.format(sweep.confirmationTime())
                 : "";
         println("Sweep: " + NumberFormats.pluralize(plan.schedule().rows().size(), "row")

@@ -304,7 +304,7 @@ public final class ExperimentKeys {
             FOR_SUITES,
             ValueType.duration(Duration.ofMillis(1), Duration.ofDays(2)),
             "TIME",
-            "the measured time of each row, divided among the planned rounds; default: set by the preset, and at least "
+            "the measured time of each row, divided among the planned rounds; default: the preset's time, raised to "
                     + TAIL_DURATION.toSeconds() + "s for openloop");
     public static final ExperimentKey<Double> PRECISION = common(
             "precision",
@@ -324,7 +324,7 @@ public final class ExperimentKeys {
             ValueType.FLAG,
             "",
             "run one fork at a time instead of alternating in time slices; less precise, but needed to"
-                    + " compare the tail latency of different transports, and p99.9 or beyond");
+                    + " compare the tail latency of different transports in a closed loop, and p99.9 or beyond");
     public static final ExperimentKey<Boolean> FAIL_ON_REGRESSION = common(
             "failOnRegression",
             FOR_RUN,

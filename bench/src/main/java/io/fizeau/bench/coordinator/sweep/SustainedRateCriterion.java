@@ -35,6 +35,9 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
     /** The tolerance in bursts: one at each boundary of the measurement interval. */
     private static final double BOUNDARY_BURSTS = 2;
 
+    /** A shorter step cannot tell a single pause from recurring ones whose backlog never drains. */
+    private static final double MIN_SECONDS_WITH_PAUSE = 4;
+
     private static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99};
     private static final double P99 = 99;
 
@@ -45,8 +48,9 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
                     "accepted " + NumberFormats.percent(acceptedFraction) + " of the scheduled messages");
         }
         final double achievedFraction = metrics.achievedPerSecond() / arrivals.ratePerSecond();
-        if (achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measurementSeconds)
-                && !Saturation.isBacklogTransient(metrics.standingQueueFraction())) {
+        final boolean fellShort =
+                achievedFraction < 1 - MAX_RATE_SHORTFALL - countTolerance(arrivals, measurementSeconds);
+        if (fellShort && !Saturation.isBacklogTransient(metrics.standingQueueFraction())) {
             return StepEvaluation.saturated("sent " + NumberFormats.percent(achievedFraction) + " of the rate");
         }
         if (metrics.standingQueueFraction() > Saturation.MAX_STANDING_QUEUE) {
@@ -59,6 +63,9 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         final String violation = guaranteeViolation(metrics);
         if (violation != null) {
             return new StepEvaluation(StepOutcome.FAIL, violation);
+        }
+        if (fellShort && measurementSeconds < MIN_SECONDS_WITH_PAUSE) {
+            return new StepEvaluation(StepOutcome.INCONCLUSIVE, "a pause left a backlog at the end");
         }
         return checkLatency(List.of(metrics));
     }
@@ -153,10 +160,18 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         if (checkLimit.isMax()) {
             return sloViolation("max", response.maxNs(), checkLimit);
         }
-        if (response.isSupported(checkLimit.percentile()) || isExceededDespiteFewEpisodes(forks, checkLimit)) {
+        // A single fork has no interval, so the comparisons with its bounds are false.
+        final MergedPercentile merged = MergedPercentile.of(
+                forks.stream().map(fork -> Samples.of(fork.histogram())).toList(), checkLimit.percentile());
+        if (response.isSupported(checkLimit.percentile()) || merged.lowNs() > checkLimit.limitNs()) {
             final long valueNs = response.percentileNs(checkLimit.percentile());
-            return valueNs > checkLimit.limitNs()
-                    ? sloViolation(checkLimit.name(), valueNs, checkLimit)
+            if (valueNs > checkLimit.limitNs()) {
+                return sloViolation(checkLimit.name(), valueNs, checkLimit);
+            }
+            return checkLimit.isTail() && merged.highNs() > checkLimit.limitNs()
+                    ? new StepEvaluation(
+                            StepOutcome.INCONCLUSIVE,
+                            checkLimit.name() + " may be up to " + NumberFormats.duration(merged.highNs()))
                     : new StepEvaluation(StepOutcome.PASS, "");
         }
         for (final double percent : PERCENTILES) {
@@ -168,13 +183,6 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         return new StepEvaluation(
                 StepOutcome.INCONCLUSIVE,
                 checkLimit.name() + " is inconclusive: too few samples or independent episodes in the tail");
-    }
-
-    /** Returns whether the whole confidence interval of a percentile is beyond its limit. A single fork has none. */
-    private static boolean isExceededDespiteFewEpisodes(final List<LatencyDistribution> forks, final SloLimit limit) {
-        final List<Samples> clusters =
-                forks.stream().map(fork -> Samples.of(fork.histogram())).toList();
-        return MergedPercentile.of(clusters, limit.percentile()).lowNs() > limit.limitNs();
     }
 
     private static StepEvaluation sloViolation(final String name, final long valueNs, final SloLimit checkLimit) {

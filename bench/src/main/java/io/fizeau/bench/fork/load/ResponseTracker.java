@@ -178,7 +178,8 @@ public final class ResponseTracker {
 
     private void record(final long intendedNs, final long nowNs) {
         final long responseNs = nowNs - intendedNs;
-        if (nextExpectedSequences.length == 1) {
+        // A connection that reorders, such as a pool of HTTP sockets, would split one pause into many episodes.
+        if (nextExpectedSequences.length == 1 && reorderedCount == 0) {
             responseTimes.recordMessage(intendedNs, nowNs);
         } else {
             responseTimes.recordConcurrent(intendedNs, nowNs);

@@ -27,7 +27,9 @@ public final class StandingQueue {
     private int shift;
     private long arrivedCount;
     private long lastArrivalNs;
+    private long lastOffsetNs;
     private long longestSilenceNs;
+    private long longestSilenceOffsetNs;
     private long secondLongestSilenceNs;
 
     /** Creates a detector at the start of a phase. */
@@ -52,9 +54,13 @@ public final class StandingQueue {
         }
         final long silenceNs = Math.min(nowNs - lastArrivalNs, nowNs - intendedNs);
         secondLongestSilenceNs = Math.max(secondLongestSilenceNs, Math.min(longestSilenceNs, silenceNs));
-        longestSilenceNs = Math.max(longestSilenceNs, silenceNs);
+        if (silenceNs > longestSilenceNs) {
+            longestSilenceNs = silenceNs;
+            longestSilenceOffsetNs = intendedNs - originNs;
+        }
         lastArrivalNs = nowNs;
         final long offsetNs = Math.max(0, intendedNs - originNs);
+        lastOffsetNs = offsetNs;
         while (offsetNs >>> shift >= BUCKETS) {
             doubleBuckets();
         }
@@ -75,7 +81,8 @@ public final class StandingQueue {
      * for which messages were due and none arrived, less the second longest: a slow server's silences recur.
      */
     long pauseNs() {
-        return longestSilenceNs > MAX_PAUSE_NS ? 0 : longestSilenceNs - secondLongestSilenceNs;
+        final boolean isTooLate = longestSilenceOffsetNs > lastOffsetNs - lastOffsetNs / 4;
+        return isTooLate || longestSilenceNs > MAX_PAUSE_NS ? 0 : longestSilenceNs - secondLongestSilenceNs;
     }
 
     /**

@@ -59,11 +59,12 @@ class SustainedRateCriterionTest {
     }
 
     @Test
-    void shouldPassAStepThatEndedInAPause() {
+    void shouldPassAStepThatEndedInAPauseOnlyIfItIsLong() {
         StepMetrics metrics =
-                new StepMetrics(6_100, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0, 0);
+                new StepMetrics(9_000, steady(20_000), scheduleLag(500), 10_000, 10_000, 0, 0, 0, 0, 0, 0);
 
-        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(StepOutcome.PASS);
+        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(StepOutcome.INCONCLUSIVE);
+        assertThat(NO_SLO.evaluate(metrics, TEN_K, 4).outcome()).isEqualTo(StepOutcome.PASS);
     }
 
     @Test
@@ -203,5 +204,18 @@ class SustainedRateCriterionTest {
             recorder.record(position < each ? slowNs + i : ns);
         }
         return recorder.drain();
+    }
+
+    @Test
+    void shouldNotConfirmATailWhoseIntervalExceedsTheLimit() {
+        List<StepMetrics> forks = IntStream.of(0, 0, 0, 200)
+                .mapToObj(slowCount -> tail(20_000, 400_000_000, slowCount, 20))
+                .map(response -> metrics(10_000, 10_000, 0, response, scheduleLag(500)))
+                .toList();
+
+        StepEvaluation evaluation = withSlo("p99=5ms").checkLatency(forks);
+
+        assertThat(evaluation.outcome()).isEqualTo(StepOutcome.INCONCLUSIVE);
+        assertThat(evaluation.reason()).startsWith("p99 may be up to");
     }
 }
