@@ -65,8 +65,6 @@ class TailCalibrationTest {
             fixedCount += differs(pool, 4, 0.95) ? 1 : 0;
             sequentialCount += IntStream.of(4, 6, 9, 15, 30).anyMatch(rounds -> differs(pool, rounds, 0.99)) ? 1 : 0;
         }
-        System.out.println(
-                server + ": " + fixedCount + " fixed and " + sequentialCount + " sequential runs differ, of " + RUNS);
 
         assertThat(Math.max(fixedCount, sequentialCount)).isLessThanOrEqualTo(RUNS / 20);
     }
@@ -99,8 +97,6 @@ class TailCalibrationTest {
                 Stream.generate(() -> gate(pool, maxRounds)).limit(RUNS).toList();
         int failedCount = Collections.frequency(outcomes, GateOutcome.REGRESSED);
         int passedCount = Collections.frequency(outcomes, GateOutcome.PASSED);
-        System.out.println(
-                server + ", " + maxRounds + " rounds: " + failedCount + " failed, " + passedCount + " passed");
 
         assertThat(passedCount).isLessThanOrEqualTo(RUNS / 20);
         assertThat(failedCount).isGreaterThanOrEqualTo(RUNS * 4 / 5);
