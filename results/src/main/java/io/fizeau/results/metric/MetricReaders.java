@@ -54,7 +54,7 @@ public final class MetricReaders {
     }
 
     private static ForkMetric secondary(final String label, final String unit) {
-        if (label.matches(".*:(p\\d+(\\.\\d+)?|max)")) {
+        if (label.matches(".*:(p\\d{1,2}(\\.\\d+)?|max)")) {
             final int colon = label.lastIndexOf(':');
             return new Percentile(label.substring(0, colon), label.substring(colon + 1));
         }
