@@ -32,10 +32,10 @@ class SweepCommandIT {
             assertThat(manifest.get("complete").asBoolean()).isTrue();
             assertThat(manifest.get("host").get("hostName").asText()).isEqualTo("<host>");
             // A busy host can be saturated at the first rate, and the sweep then tries lower ones.
-            // Those can have too few messages to tell whether the load generator was late.
+            // Any step can be inconclusive after a pause, or have too few messages to judge the schedule lag.
             JsonNode forks = manifest.get("forks");
             List<String> outcomes = forks.findValuesAsText("sweep");
-            assertThat(outcomes).startsWith("fail").isSubsetOf("fail", "inconclusive", "extended", "confirming");
+            assertThat(outcomes).contains("fail").isSubsetOf("fail", "inconclusive", "extended", "confirming");
             JsonNode fork = forks.get(0);
             assertThat(fork.get("params").get("rate").asText()).isEqualTo("2000");
             assertThat(runFolder().resolve(fork.get("file").asText())).exists();
@@ -50,7 +50,7 @@ class SweepCommandIT {
             assertThat(json("jmh.json")).hasSameSizeAs(forks);
             // On a busy host, the reason may be schedule lag instead of the SLO.
             assertThat(fizeau.out()).contains("the rate or max=1ns");
-            assertThat(fizeau.err()).contains("32 B at 2000/s ... fail: ");
+            assertThat(fizeau.err()).contains("32 B at 2000/s ... ", " fail: ");
         }
     }
 
