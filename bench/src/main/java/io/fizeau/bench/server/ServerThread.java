@@ -205,6 +205,7 @@ public final class ServerThread implements BenchmarkServer {
     public void setPollMode(final PollMode mode) {
         pollsPerNodePoll = mode == PollMode.MEASUREMENT ? POLLS_PER_NODE_POLL : WARM_UP_POLLS_PER_NODE_POLL;
         isSleeping = mode == PollMode.SLEEP;
+        stallDetector.setWarmingUp(mode == PollMode.WARM_UP);
     }
 
     @Override

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A caller-driven Aeron node.
  *
- * <p>Each poll invokes the embedded media driver, if the driver has no threads, and polls each image. About once per
- * millisecond, or on each poll during a handshake, the node also does housekeeping: it runs the client conductor,
+ * <p>Each poll invokes the embedded media driver, if the driver has no threads, and polls each image. Periodically,
+ * or on each poll during a handshake, the node also does housekeeping: it runs the client conductor,
  * advances handshakes and checks for closed connections.
  */
 final class AeronNode implements Node {
@@ -278,8 +278,11 @@ final class AeronNode implements Node {
             }
         }
         closeQueue.advance(nowNs, config.driver().inactivityTimeoutNs());
-        if (listeners.removeIf(listener -> listener.isClosed() && listener.release())) {
-            workCount++;
+        for (int i = listeners.size() - 1; i >= 0; i--) {
+            if (listeners.get(i).isClosed() && listeners.get(i).release()) {
+                listeners.remove(i);
+                workCount++;
+            }
         }
         driverClients.removeClosed();
         if (isRestarting || driverClients.isPrimaryLost()) {
@@ -387,12 +390,14 @@ final class AeronNode implements Node {
     }
 
     /**
-     * A timer that fires about once per millisecond. It reads the clock only every few polls, because a clock read
+     * The timer of the housekeeping. It reads the clock only every few polls, because a clock read
      * costs as much as several IPC polls. Not thread-safe.
      */
     private static final class HousekeepingTimer {
         private static final int POLLS_PER_CLOCK_READ = 16;
-        private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+        /** C2 compiles the housekeeping after 5,000 calls. At a longer interval, that would fall into a measurement. */
+        private static final long INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
         private int pollCount;
         private long lastFireNs = System.nanoTime() - INTERVAL_NS;

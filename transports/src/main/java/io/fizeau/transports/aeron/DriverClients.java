@@ -104,8 +104,8 @@ final class DriverClients {
 
     int invokeConductors() {
         int workCount = 0;
-        for (final DriverClient client : clients) {
-            workCount += client.invokeConductor();
+        for (int i = 0; i < clients.size(); i++) {
+            workCount += clients.get(i).invokeConductor();
         }
         return workCount;
     }

@@ -28,11 +28,14 @@ public final class StallDetector implements AutoCloseable {
     /** Keeps interruptions below the threshold from accumulating into a stall. */
     private static final long SAMPLE_INTERVAL_NS = 4_000_000;
 
+    private static final long WARM_UP_SAMPLE_INTERVAL_NS = 200_000;
+
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final @Nullable SchedulerStats stats;
     private final long[] ring;
     private final AtomicLong writeIndex = new AtomicLong();
+    private volatile long sampleIntervalNs = SAMPLE_INTERVAL_NS; // written by setWarmingUp
 
     // Written by the owning thread.
     private int pollsUntilHeartbeat;
@@ -67,10 +70,15 @@ public final class StallDetector implements AutoCloseable {
         return stats != null;
     }
 
+    /** Samples more often during a warm-up, or C2 would compile the sampling during the measurement. Thread-safe. */
+    public void setWarmingUp(final boolean isWarmingUp) {
+        sampleIntervalNs = isWarmingUp ? WARM_UP_SAMPLE_INTERVAL_NS : SAMPLE_INTERVAL_NS;
+    }
+
     /** Emits a heartbeat at a {@link System#nanoTime()} that the caller has just read. */
     public void heartbeat(final long nowNs) {
         if (stats != null) {
-            if (nowNs - lastHeartbeatNs > THRESHOLD_NS || nowNs - lastSampleNs > SAMPLE_INTERVAL_NS) {
+            if (nowNs - lastHeartbeatNs > THRESHOLD_NS || nowNs - lastSampleNs > sampleIntervalNs) {
                 sample(stats, nowNs);
             }
             lastHeartbeatNs = nowNs;

@@ -32,8 +32,6 @@ public final class FanOutTrial extends Trial {
     private final boolean sharesThread;
     private final SenderMeter senderMeter;
     private final Optional<LossMeter> lossMeter;
-    private final long minWarmUpNs =
-            AdaptiveWarmUp.minOpenLoopNs(fixture.transport().effectiveSettings());
     private boolean hasWarmUpStarted;
     private boolean isMeasuring;
 
@@ -97,7 +95,8 @@ public final class FanOutTrial extends Trial {
 
     @Override
     public void beginIteration() {
-        fixture.warmUp(this::beginWarmUpWindow, () -> load.publishEarly() + 1, load::discard, minWarmUpNs);
+        fixture.warmUp(
+                this::beginWarmUpWindow, () -> load.publishEarly() + 1, load::discard, AdaptiveWarmUp.MIN_OPEN_LOOP_NS);
         load.begin(MessageCheck.SEQUENCE);
         lossMeter.ifPresent(LossMeter::beginIteration);
         fixture.startMeters();
