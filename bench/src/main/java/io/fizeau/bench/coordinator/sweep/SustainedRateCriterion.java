@@ -9,6 +9,7 @@ import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.slo.SloLimit;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,10 +65,17 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         if (violation != null) {
             return new StepEvaluation(StepOutcome.FAIL, violation);
         }
-        if (fellShort && measurementSeconds < MIN_SECONDS_WITH_PAUSE) {
-            return new StepEvaluation(StepOutcome.INCONCLUSIVE, "a pause left a backlog at the end");
-        }
-        return checkLatency(List.of(metrics));
+        final StepEvaluation latency = checkLatency(List.of(metrics));
+        final boolean hasPaused = fellShort || hasLongPause(metrics.response(), measurementSeconds);
+        return latency.outcome() == StepOutcome.PASS && hasPaused && measurementSeconds < MIN_SECONDS_WITH_PAUSE
+                ? new StepEvaluation(StepOutcome.INCONCLUSIVE, "a pause left a backlog")
+                : latency;
+    }
+
+    /** Returns whether a tenth of the messages were delayed for a tenth of the step. */
+    private static boolean hasLongPause(final LatencyDistribution response, final double measurementSeconds) {
+        return response.percentileNs(90) - response.percentileNs(1)
+                > measurementSeconds * TimeUnit.SECONDS.toNanos(1) / 10;
     }
 
     /** Returns the criterion for a fork whose response times are judged together with those of others. */

@@ -20,6 +20,9 @@ public final class StandingQueue {
     /** A server that is silent for longer does not count as paused. */
     private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Longer than a delayed ACK on Linux. */
+    private static final long MIN_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private static final long NO_SAMPLE = Long.MAX_VALUE;
 
     private final long[] minLatenciesNs = new long[BUCKETS]; // by intended send time
@@ -104,8 +107,9 @@ public final class StandingQueue {
             return 0;
         }
         final long queueNs = latencyNs - minFrom(0) - transientDelayNs;
-        // A full queue has a constant delay too, but it drops messages.
-        final long standingNs = arrivedCount < sentCount ? queueNs : Math.min(queueNs, growthNs(latencyNs, spanNs));
+        // A full queue has a constant delay too, but it drops messages. Recurring pauses would hide the growth.
+        final boolean mayBeConstantDelay = arrivedCount >= sentCount && secondLongestSilenceNs < MIN_PAUSE_NS;
+        final long standingNs = mayBeConstantDelay ? Math.min(queueNs, growthNs(latencyNs, spanNs)) : queueNs;
         return Math.min(1, (double) Math.max(0, standingNs) / spanNs);
     }
 

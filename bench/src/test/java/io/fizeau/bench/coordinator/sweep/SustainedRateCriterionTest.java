@@ -68,6 +68,14 @@ class SustainedRateCriterionTest {
     }
 
     @Test
+    void shouldNotPassAShortStepWhoseBuffersAbsorbedALongPause() {
+        StepMetrics metrics = metrics(10_000, 10_000, 0, tail(20_000, 300_000_000, 3_000, 1), scheduleLag(500));
+
+        assertThat(NO_SLO.evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(StepOutcome.INCONCLUSIVE);
+        assertThat(withSlo("max=1ms").evaluate(metrics, TEN_K, 1).outcome()).isEqualTo(StepOutcome.FAIL);
+    }
+
+    @Test
     void shouldToleratePoissonVariance() {
         StepMetrics metrics =
                 new StepMetrics(9_750, steady(20_000), scheduleLag(500), 9_750, 9_750, 0, 0, 0, 0, 0.005, 0);

@@ -85,6 +85,25 @@ class StandingQueueTest {
                 .isGreaterThan(Saturation.MAX_STANDING_QUEUE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.57, false", "0.64, true"})
+    void shouldDetectAnOverloadThatRecurringPausesCause(double serviceMs, boolean isOverloaded) {
+        for (int offsetMs = 0; offsetMs < 600; offsetMs += 50) {
+            StandingQueue queue = new StandingQueue();
+            double freeMs = 0;
+            for (int intendedMs = 0; intendedMs < 4_000; intendedMs++) {
+                double beginMs = Math.max(freeMs, intendedMs);
+                double untilPeriodEndMs = 1_000 - (beginMs + offsetMs) % 1_000;
+                freeMs = beginMs + (untilPeriodEndMs <= 400 ? untilPeriodEndMs : 0) + serviceMs;
+                queue.record(intendedMs * MS, (long) ((freeMs + 50) * MS));
+            }
+
+            assertThat(queue.fraction(4_000, 3_999 * MS, queue.pauseNs()) > Saturation.MAX_STANDING_QUEUE)
+                    .as("offset %d ms", offsetMs)
+                    .isEqualTo(isOverloaded);
+        }
+    }
+
     /** Simulates a FIFO server with a constant service time and one pause. */
     private static double fractionOfServer(int phaseMs, int intervalMs, double utilization, int startMs, int pauseMs) {
         StandingQueue queue = new StandingQueue();
