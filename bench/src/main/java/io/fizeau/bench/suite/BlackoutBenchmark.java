@@ -44,6 +44,10 @@ import org.openjdk.jmh.infra.IterationParams;
 public class BlackoutBenchmark extends ClientServerBenchmark {
     private static final int START_TIME_DIVISOR = 3;
     private static final double NS_PER_MS = 1e6;
+
+    /** The minimum load before and after a blackout, however short the iteration is. */
+    private static final Duration MARGIN = Duration.ofMillis(200);
+
     private static final Option<Duration> BLACKOUT_OPTION = Option.duration(
             "blackout",
             Duration.ofMillis(300),
@@ -77,6 +81,8 @@ public class BlackoutBenchmark extends ClientServerBenchmark {
 
     private BlackoutTrial trial;
     private BlackoutScheduler blackoutScheduler;
+    private Duration blackoutTime;
+    private long minEndNs; // written by beginIteration
 
     /**
      * Opens client and server, and verifies the full payload of a few messages.
@@ -86,30 +92,35 @@ public class BlackoutBenchmark extends ClientServerBenchmark {
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
         final OpenLoopParams openLoopParams = OpenLoopParams.parse(rate, "constant", 1, clientThreads, deadline, 0);
+        blackoutTime = BLACKOUT_OPTION.parse(blackout);
         trial = BlackoutTrial.open(
                 settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes),
                 openLoopParams,
-                OpenLoopParams.maxIterationSeconds(params));
+                OpenLoopParams.maxIterationSeconds(params)
+                        + blackoutTime.plus(MARGIN.multipliedBy(2)).toMillis() / 1e3);
         final LinkClient link = trial.link().orElse(null);
         if (link == null) {
             trial.close();
             throw TransportException.badRequest("a blackout requires an emulated link: start it with ./fizeau run"
                     + " --impair ... --suites blackout");
         }
-        blackoutScheduler = new BlackoutScheduler(link, BLACKOUT_OPTION.parse(blackout));
+        blackoutScheduler = new BlackoutScheduler(link, blackoutTime);
     }
 
     /** Restarts the send schedule and schedules a blackout. */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams params) {
         trial.beginIteration();
-        blackoutScheduler.schedule(
-                Duration.ofMillis(params.getTime().convertTo(TimeUnit.MILLISECONDS) / START_TIME_DIVISOR));
+        final Duration delay = Duration.ofMillis(
+                Math.max(MARGIN.toMillis(), params.getTime().convertTo(TimeUnit.MILLISECONDS) / START_TIME_DIVISOR));
+        minEndNs = System.nanoTime() + delay.plus(blackoutTime).plus(MARGIN).toNanos();
+        blackoutScheduler.schedule(delay);
     }
 
     /** Waits for in-flight messages and computes the recovery times. */
     @TearDown(Level.Iteration)
     public void endIteration() {
+        trial.extend(Duration.ofNanos(minEndNs - System.nanoTime()));
         final long[] responseTimestampsNs = trial.finish();
         final Blackout blackoutInterval = blackoutScheduler.await();
         Disturbances.add(DisturbanceKind.FAULT, blackoutInterval.startNs(), blackoutInterval.endNs());
