@@ -33,13 +33,14 @@ final class Timelines {
                 .orElse(Long.MIN_VALUE);
         final Map<Long, List<LatencyBin>> latenciesByStart =
                 latencies.stream().collect(Collectors.groupingBy(bin -> bin.startNs() & -widthNs));
-        final Map<Long, Map<DisturbanceKind, Long>> disturbancesByStart = disturbances.stream()
+        final Map<Long, Map<DisturbanceKind, List<Long>>> disturbancesByStart = disturbances.stream()
                 .filter(disturbance -> disturbance.endNs() > firstNs && disturbance.startNs() < endNs)
                 .map(disturbance -> new Disturbance(
                         disturbance.kind(), Math.max(firstNs, disturbance.startNs()), disturbance.endNs()))
                 .collect(Collectors.groupingBy(
                         disturbance -> disturbance.startNs() & -widthNs,
-                        Collectors.toMap(Disturbance::kind, Disturbance::durationNs, Math::max)));
+                        Collectors.groupingBy(
+                                Disturbance::kind, Collectors.mapping(Disturbance::durationNs, Collectors.toList()))));
         return Stream.concat(latenciesByStart.keySet().stream(), disturbancesByStart.keySet().stream())
                 .distinct()
                 .sorted()

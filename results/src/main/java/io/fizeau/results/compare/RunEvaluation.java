@@ -2,6 +2,7 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ResultsException;
@@ -60,7 +61,9 @@ public final class RunEvaluation {
         final List<MetricComparison> tests =
                 ComparisonEngine.compare(pairings, design(), significance(), metricSelector, looksForChanges());
         comparisons = isTest ? tests : withLastVerdicts(tests, baseline);
-        metricErrors = options.metrics().isEmpty() ? List.of() : metricSelector.errors();
+        final boolean onlySelectsLead =
+                pairings.isEmpty() && options.metrics().stream().allMatch(this::isMeasured);
+        metricErrors = options.metrics().isEmpty() || onlySelectsLead ? List.of() : metricSelector.errors();
 
         byRow = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::row));
         byBaseline = comparisons.stream().collect(Collectors.groupingBy(MetricComparison::baseline));
@@ -169,7 +172,11 @@ public final class RunEvaluation {
                         comparison.isRequired() || comparison.metric().kind() != MetricKind.COST)
                 .sorted(Comparator.comparing(comparison -> comparison.verdict() == Verdict.SLICED_TAIL))
                 .map(MetricComparison::metric);
-        final Stream<Metric> measuredMetrics = scenario.suite().primaryMetrics().stream()
+        final Stream<Metric> selectedMetrics = checks.selectedMetrics().stream()
+                .flatMap(id -> RowMetrics.find(scenario.members().get(0).row(), id).stream())
+                .map(RowMetric::metric);
+        final Stream<Metric> measuredMetrics = Stream.concat(
+                        selectedMetrics, scenario.suite().primaryMetrics().stream())
                 .filter(metric -> scenario.members().stream()
                         .anyMatch(member -> value(member, metric).isPresent()));
         return Stream.concat(comparedMetrics, measuredMetrics)
@@ -264,6 +271,11 @@ public final class RunEvaluation {
     /** Returns whether the run asks if anything has changed. Its comparisons then include the costs, and form one family. */
     boolean looksForChanges() {
         return hasVariants() || checks.failOnRegression();
+    }
+
+    private boolean isMeasured(final String metricId) {
+        return run.rows().stream()
+                .anyMatch(row -> RowMetrics.find(row, metricId).isPresent());
     }
 
     private boolean hasVariants() {

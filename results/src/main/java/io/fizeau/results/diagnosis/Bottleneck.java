@@ -39,7 +39,7 @@ public enum Bottleneck {
     /** Fizeau's load generator or link emulator. */
     HARNESS("harness", "lower the rate, or use larger messages"),
     /** No evidence dominates, or counters are missing. */
-    UNKNOWN("unknown", "read the notes and the costs in --full");
+    UNKNOWN("unknown", "read the costs in --full, and 'Latency over time' in the report");
 
     private final String label;
     private final String nextStep;

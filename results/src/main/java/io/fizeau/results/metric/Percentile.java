@@ -8,9 +8,12 @@ import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A percentile of one latency distribution, in nanoseconds. From p90 on, the value of several forks is a
@@ -59,7 +62,20 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     @Override
     public Optional<MergedPercentile> merge(final List<ForkResult> forks) {
-        return isMerged() ? Optional.of(ofAllMessages(withValue(forks))) : Optional.empty();
+        return isMerged() ? Optional.of(ofAllMessages(independent(withValue(forks)))) : Optional.empty();
+    }
+
+    /** Keeps one fork of a foreign file without histograms, because all of them repeat the file's percentile. */
+    private List<ForkResult> independent(final List<ForkResult> forks) {
+        final Set<Double> fileValuesNs = new HashSet<>();
+        final List<ForkResult> independent = new ArrayList<>();
+        for (final ForkResult fork : forks) {
+            final boolean hasOwnValue = samples(fork).count() > 0 || applyAsDouble(fork) != jmhPercentileNs(fork);
+            if (hasOwnValue || fileValuesNs.add(jmhPercentileNs(fork))) {
+                independent.add(fork);
+            }
+        }
+        return independent;
     }
 
     private boolean isMerged() {

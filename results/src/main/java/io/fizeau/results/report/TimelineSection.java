@@ -164,7 +164,7 @@ final class TimelineSection {
             final List<ChartPoint> points = new ArrayList<>();
             for (final TimelineBin bin : bins) {
                 final double timeSeconds = (bin.startEpochUs() - originUs) / US_PER_SECOND;
-                final long durationNs = bin.disturbancesNs().getOrDefault(kind, 0L);
+                final long durationNs = bin.longestNs(kind);
                 if (durationNs > 0) {
                     points.addAll(
                             kind == DisturbanceKind.FAULT
@@ -239,7 +239,9 @@ final class TimelineSection {
                     group.stream().mapToLong(TimelineBin::maxNs).max().orElse(0),
                     group.stream()
                             .flatMap(bin -> bin.disturbancesNs().entrySet().stream())
-                            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max))));
+                            .collect(Collectors.groupingBy(
+                                    Map.Entry::getKey,
+                                    Collectors.flatMapping(entry -> entry.getValue().stream(), Collectors.toList())))));
         }
         return merged;
     }

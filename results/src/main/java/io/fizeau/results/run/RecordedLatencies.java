@@ -115,7 +115,7 @@ public final class RecordedLatencies {
         return TimelineBin.parse(csvLines(timelineFile));
     }
 
-    /** Returns the duration of the longest disturbance of a kind in each bin that has one; none without a usable timeline. */
+    /** Returns the durations of the disturbances of a kind; none without a usable timeline. */
     public synchronized List<Long> disturbancesNs(final DisturbanceKind kind) {
         if (disturbancesNs.isEmpty()) {
             Stream.of(DisturbanceKind.values()).forEach(each -> disturbancesNs.put(each, new ArrayList<>()));
@@ -126,10 +126,10 @@ public final class RecordedLatencies {
                 budget.release(CSV_HEAP_PER_BYTE
                         * lines.stream().mapToLong(String::length).sum());
                 for (final TimelineBin bin : TimelineBin.parse(lines)) {
-                    budget.reserve(BOXED_BYTES * bin.disturbancesNs().size());
-                    bin.disturbancesNs()
-                            .forEach((each, durationNs) -> Objects.requireNonNull(disturbancesNs.get(each))
-                                    .add(durationNs));
+                    bin.disturbancesNs().forEach((each, durationsNs) -> {
+                        budget.reserve(BOXED_BYTES * durationsNs.size());
+                        Objects.requireNonNull(disturbancesNs.get(each)).addAll(durationsNs);
+                    });
                 }
             } catch (final CorruptLogException ignored) {
                 return List.of(); // the report prints the error

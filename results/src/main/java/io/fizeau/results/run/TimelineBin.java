@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  * @param count the number of messages with a response; may be 0.
  * @param meanNs their mean latency; 0 without messages.
  * @param maxNs their highest latency; 0 without messages.
- * @param disturbancesNs the duration of the longest disturbance of each kind that occurred.
+ * @param disturbancesNs the durations of the disturbances of each kind that occurred. A cell separates them by spaces.
  */
 public record TimelineBin(
         long startEpochUs,
@@ -25,7 +26,7 @@ public record TimelineBin(
         long count,
         long meanNs,
         long maxNs,
-        Map<DisturbanceKind, Long> disturbancesNs) {
+        Map<DisturbanceKind, List<Long>> disturbancesNs) {
     /** The end of a timeline's file name. */
     public static final String FILE_SUFFIX = "timeline.csv";
 
@@ -35,16 +36,25 @@ public record TimelineBin(
     public static final String CSV_HEADER = header(List.of(DisturbanceKind.values()));
 
     private static final int LATENCY_COLUMN_COUNT = 5;
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     private static String header(final List<DisturbanceKind> kinds) {
         return kinds.stream().map(DisturbanceKind::column).collect(Collectors.joining(",", LATENCY_COLUMNS, ""));
+    }
+
+    /** Returns the duration of the longest disturbance of a kind; 0 if there is none. */
+    public long longestNs(final DisturbanceKind kind) {
+        return disturbancesNs.getOrDefault(kind, List.of()).stream().reduce(0L, Math::max);
     }
 
     /** Returns the line of a timeline file, without its terminator. */
     public String csvLine() {
         return Stream.concat(
                         Stream.of(startEpochUs, widthUs, count, meanNs, maxNs),
-                        Stream.of(DisturbanceKind.values()).map(kind -> disturbancesNs.getOrDefault(kind, 0L)))
+                        Stream.of(DisturbanceKind.values())
+                                .map(kind -> disturbancesNs.getOrDefault(kind, List.of(0L)).stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(" "))))
                 .map(String::valueOf)
                 .collect(Collectors.joining(","));
     }
@@ -66,17 +76,34 @@ public record TimelineBin(
     }
 
     private static TimelineBin parse(final String line, final List<DisturbanceKind> kinds) throws CorruptLogException {
-        if (!line.matches("\\d{1,18}(,\\d{1,18}){" + (LATENCY_COLUMN_COUNT + kinds.size() - 1) + '}')) {
+        final String[] cells = line.split(",", -1);
+        if (cells.length != LATENCY_COLUMN_COUNT + kinds.size()) {
             throw new CorruptLogException("has a malformed line");
         }
-        final long[] values =
-                Stream.of(line.split(",", -1)).mapToLong(Long::parseLong).toArray();
-        final Map<DisturbanceKind, Long> disturbancesNs = new EnumMap<>(DisturbanceKind.class);
+        final Map<DisturbanceKind, List<Long>> disturbancesNs = new EnumMap<>(DisturbanceKind.class);
         for (int i = 0; i < kinds.size(); i++) {
-            if (values[LATENCY_COLUMN_COUNT + i] > 0) {
-                disturbancesNs.put(kinds.get(i), values[LATENCY_COLUMN_COUNT + i]);
+            for (final String text : cells[LATENCY_COLUMN_COUNT + i].split(" ", -1)) {
+                final long durationNs = number(text);
+                if (durationNs > 0) {
+                    disturbancesNs
+                            .computeIfAbsent(kinds.get(i), kind -> new ArrayList<>())
+                            .add(durationNs);
+                }
             }
         }
-        return new TimelineBin(values[0], values[1], values[2], values[3], values[4], disturbancesNs);
+        return new TimelineBin(
+                number(cells[0]),
+                number(cells[1]),
+                number(cells[2]),
+                number(cells[3]),
+                number(cells[4]),
+                disturbancesNs);
+    }
+
+    private static long number(final String text) throws CorruptLogException {
+        if (!NUMBER.matcher(text).matches()) {
+            throw new CorruptLogException("has a malformed line");
+        }
+        return Long.parseLong(text);
     }
 }

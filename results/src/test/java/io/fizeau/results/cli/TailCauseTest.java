@@ -12,6 +12,7 @@ import io.fizeau.results.run.TimelineBin;
 import io.fizeau.results.run.TrialOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ class TailCauseTest {
     @TempDir
     Path folder;
 
+    private List<String> transports = List.of("tcp-nio", "udp");
     private final Map<String, Double> counters = new HashMap<>(
             Map.of("messages:interval", 1e6, "client:busy", 0.05, "server:busy", 0.05, "stalls:fraction", 0.14));
 
@@ -48,8 +50,10 @@ class TailCauseTest {
         assertThat(show()).contains("limited by " + evidence).doesNotContain("The host", "offered rate");
     }
 
-    @Test
-    void shouldExplainTheComparedMetric() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"1", "2"})
+    void shouldExplainTheSelectedMetric(int rows) throws IOException {
+        transports = transports.subList(0, rows);
         write(DisturbanceKind.SERVER_GC, 140, 140);
 
         assertThat(show("--metric=p50")).contains("offered rate").doesNotContain("GC pauses");
@@ -67,7 +71,8 @@ class TailCauseTest {
     void shouldNotNameStallsThatDelayFewOfTheSlowMessages() throws IOException {
         write(DisturbanceKind.HOST_STALL, 95, 140);
 
-        assertThat(show("--why=udp")).contains("p99: no recorded pause, loss or queue explains 130 ms");
+        assertThat(show("--why=udp"))
+                .contains("p99: no recorded pause, loss or queue explains 130 ms", "Latency over time");
     }
 
     @ParameterizedTest
@@ -136,11 +141,11 @@ class TailCauseTest {
         return Map.of("transport", transport, "messageBytes", "32", "rate", "1k");
     }
 
-    /** Writes two equal rows, with a round for each length of pause. Their timelines record a disturbance in each pause. */
+    /** Writes equal rows, with a round for each length of pause. Their timelines record a disturbance in each pause. */
     private void write(DisturbanceKind kind, int recordedMs, int... pausesMs) throws IOException {
         RunFolderBuilder builder = new RunFolderBuilder(folder);
         int fork = 0;
-        for (String transport : List.of("tcp-nio", "udp")) {
+        for (String transport : transports) {
             builder.transport(transport, "spinning");
             for (int round = 0; round < pausesMs.length; round++) {
                 long pauseMs = pausesMs[round];
@@ -161,15 +166,16 @@ class TailCauseTest {
     }
 
     private static String timeline(DisturbanceKind kind, int recordedMs, long pauseMs) {
-        long widthUs = 1_000L * PERIOD_MS;
-        return LongStream.range(0, MESSAGES / PERIOD_MS)
+        int pausesPerBin = 2;
+        long widthUs = 1_000L * PERIOD_MS * pausesPerBin;
+        return LongStream.range(0, MESSAGES / PERIOD_MS / pausesPerBin)
                 .mapToObj(bin -> new TimelineBin(
                         bin * widthUs,
                         widthUs,
-                        PERIOD_MS,
+                        widthUs / 1_000,
                         MEDIAN_NS,
                         pauseMs * NS_PER_MS,
-                        Map.of(kind, recordedMs * NS_PER_MS)))
+                        Map.of(kind, Collections.nCopies(pausesPerBin, recordedMs * NS_PER_MS))))
                 .map(TimelineBin::csvLine)
                 .collect(Collectors.joining("\n", TimelineBin.CSV_HEADER + '\n', "\n"));
     }

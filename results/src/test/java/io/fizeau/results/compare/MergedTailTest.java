@@ -8,6 +8,7 @@ import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.DisturbanceKind;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
@@ -161,6 +162,13 @@ class MergedTailTest {
         assertThat(RowMetrics.value(RunReader.read(file).rows().get(0), Metrics.P99)
                         .value())
                 .isEqualTo(17_000);
+        Row row = RunReader.read(file).rows().get(0);
+        assertThat(RowMetrics.read(row, Metrics.P99)
+                        .forkMetric()
+                        .merge(row.forks())
+                        .orElseThrow()
+                        .highNs())
+                .isNaN();
     }
 
     @Test
@@ -191,7 +199,8 @@ class MergedTailTest {
 
         StringBuilder timeline = new StringBuilder(TimelineBin.CSV_HEADER + '\n');
         for (int bin = 0; bin < 100; bin++) {
-            Map<DisturbanceKind, Long> stall = Map.of(DisturbanceKind.HOST_STALL, (bin == 0 ? 200 : 10) * MS);
+            Map<DisturbanceKind, List<Long>> stall =
+                    Map.of(DisturbanceKind.HOST_STALL, List.of((bin == 0 ? 200 : 10) * MS));
             timeline.append(new TimelineBin(bin * MS, MS, 1, 1, 1, stall).csvLine())
                     .append('\n');
         }

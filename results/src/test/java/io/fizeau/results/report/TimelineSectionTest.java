@@ -15,7 +15,12 @@ class TimelineSectionTest {
         final List<TimelineBin> bins = IntStream.range(0, 3000)
                 .mapToObj(i -> i == 1505
                         ? new TimelineBin(
-                                3_505_000, 1000, 1, 10_000, 7_000_000, Map.of(DisturbanceKind.SERVER_GC, 6_000_000L))
+                                3_505_000,
+                                1000,
+                                1,
+                                10_000,
+                                7_000_000,
+                                Map.of(DisturbanceKind.SERVER_GC, List.of(1_000L, 6_000_000L)))
                         : new TimelineBin(1000L * i + (i > 1505 ? 2_000_000 : 0), 1000, 1, 10_000, 20_000, Map.of()))
                 .toList();
 
@@ -33,7 +38,7 @@ class TimelineSectionTest {
                         "",
                         "",
                         List.of(
-                                new TimelineBin(0, 1000, 1, 5, 5, Map.of(DisturbanceKind.FAULT, 250_000_000L)),
+                                new TimelineBin(0, 1000, 1, 5, 5, Map.of(DisturbanceKind.FAULT, List.of(250_000_000L))),
                                 new TimelineBin(500_000, 1000, 1, 5, 5, Map.of())),
                         "#000000")
                 .series();

@@ -33,8 +33,7 @@ class TimelineIT {
         assertThat(paused).isNotEmpty();
         // A pause may also fall between two round trips.
         assertThat(paused.stream()
-                        .filter(bin -> maxLatencyNsUpTo(bins, bin)
-                                >= bin.disturbancesNs().get(DisturbanceKind.CLIENT_GC)))
+                        .filter(bin -> maxLatencyNsUpTo(bins, bin) >= bin.longestNs(DisturbanceKind.CLIENT_GC)))
                 .hasSizeGreaterThan(paused.size() / 2);
     }
 
@@ -48,7 +47,7 @@ class TimelineIT {
                 .filteredOn(bin -> bin.disturbancesNs().containsKey(DisturbanceKind.FAULT))
                 .singleElement()
                 .satisfies(bin -> assertThat(maxLatencyNsUpTo(bins, bin))
-                        .isGreaterThan(bin.disturbancesNs().get(DisturbanceKind.FAULT) * 9 / 10));
+                        .isGreaterThan(bin.longestNs(DisturbanceKind.FAULT) * 9 / 10));
     }
 
     /** Returns the max latency of the messages that may have been in flight when a bin's disturbance began. */
