@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.NanoClock;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,11 +44,21 @@ class EpisodesTest {
         assertThat(report.responseTime().isSupported(90)).isFalse();
     }
 
+    @Test
+    void shouldCountStallOnceOnAConnectionThatReorders() {
+        assertThat(run(1, 1, 16, 5, 0).responseTime().episodesAbove(50 * MS)).isBetween(5L, 6L);
+    }
+
     /**
      * Simulates periods with a stall, after which the connections are drained one by one, and then periods with a loss
      * burst.
      */
     private static PhaseReport run(final int trackerCount, final int connections, final int stalls, final int losses) {
+        return run(trackerCount, connections, connections, stalls, losses);
+    }
+
+    private static PhaseReport run(
+            final int trackerCount, final int connections, final int sockets, final int stalls, final int losses) {
         final VirtualTimeSink sink = new VirtualTimeSink();
         final PacedSender sender = new PacedSender(
                 Arrivals.parse("constant", RATE, 1).newSchedule(), RATE, TimeUnit.SECONDS.toNanos(1), sink, sink);
@@ -65,8 +76,8 @@ class EpisodesTest {
             final long stallEndsNs = sink.intendedNs(first) + STALL_MS * MS;
             LongStream.range(first, first + (isLossy ? 0 : STALL_MS))
                     .boxed()
-                    .sorted(Comparator.comparingLong(sequence -> sequence % connections))
-                    .forEach(sequence -> respond(trackers, sink, sequence, stallEndsNs + sequence % connections));
+                    .sorted(Comparator.comparingLong(sequence -> sequence % sockets))
+                    .forEach(sequence -> respond(trackers, sink, sequence, stallEndsNs + sequence % sockets));
             for (long sequence = first + STALL_MS; sequence < first + PERIOD_MS; sequence++) {
                 respond(trackers, sink, sequence, sink.intendedNs(sequence) + 10_000 + sequence % 7);
             }

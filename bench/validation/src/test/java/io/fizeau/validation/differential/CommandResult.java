@@ -39,11 +39,15 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
     private static final Pattern ESTIMATE = Pattern.compile("forks?, about (?:(\\d+) min)? ?(?:(\\d+) s)? in total");
 
     static CommandResult of(Path directory, String commandLine) throws IOException, InterruptedException {
+        // A trial needs valid rows.
+        return withTck(
+                directory, commandLine.contains("--why") ? commandLine : commandLine.replaceFirst(" ", " --skip-tck "));
+    }
+
+    static CommandResult withTck(Path directory, String command) throws IOException, InterruptedException {
         Path home = Files.createTempDirectory(directory, "home");
         Files.createSymbolicLink(
                 home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
-        // A trial needs valid rows.
-        String command = commandLine.contains("--why") ? commandLine : commandLine.replaceFirst(" ", " --skip-tck ");
         System.out.println("  ./fizeau " + command.replaceAll("\\S*[?&]\\S*", "'$0'"));
         String text = execute(home, command.split(" ", -1));
         try (Stream<Path> files = Files.walk(home)) {

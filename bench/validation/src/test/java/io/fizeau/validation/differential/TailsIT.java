@@ -81,7 +81,7 @@ class TailsIT extends DifferentialCases {
                     ? " --jvm-args=" + FullGcAgent.jvmOption(pauseMs, periodMs, log)
                     : "+fault?receiver=true&action=sleep&us=%s&periodUs=%s&log=%s --plugin %s"
                             .formatted(1_000 * pauseMs, 1_000 * periodMs, log, plugin.directory());
-            result = CommandResult.of(directory, command + pauses);
+            result = CommandResult.withTck(directory, command + pauses);
         }
         long[] pausesNs = PauseFile.read(log);
         double expectedNs = impliedP99Ns(pausesNs, periodMs);
@@ -173,6 +173,7 @@ class TailsIT extends DifferentialCases {
                 .map(line -> List.of(line.split(",", -1)))
                 .toList();
         String total = table.get(table.size() - 1).get(table.get(0).indexOf("\"Total_99%\""));
+        assertThat(result.text()).doesNotContain("invalid");
         double valueNs = result.value("p99");
         assertThat(valueNs).as("HistogramLogProcessor").isCloseTo(Double.parseDouble(total), withinPercentage(0.1));
         return valueNs;
