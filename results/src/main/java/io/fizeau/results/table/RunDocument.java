@@ -95,7 +95,7 @@ final class RunDocument {
         }
         if (hasUncertainValue(tables)) {
             notes.add(new LabeledText(
-                    "note", "~ marks an uncertain value, such as a percentile that a few pauses determine."));
+                    "note", "~ marks an uncertain value, mostly from CPU stalls or too few pauses (see --duration)."));
         }
         if (hasRescaledValue()) {
             notes.add(new LabeledText("note", RESCALED_LEGEND));

@@ -216,7 +216,7 @@ final class RunHeader {
                 ? ""
                 : "host stalls: " + NumberFormats.percent(fraction) + " of run time"
                         + (ownFraction > 0 ? ", the JVMs' own threads: " + NumberFormats.percent(ownFraction) : "")
-                        + (Double.isNaN(maxNs) ? "" : " (max " + NumberFormats.duration(maxNs) + ')');
+                        + (Double.isNaN(maxNs) ? "" : "; longest: " + NumberFormats.duration(maxNs));
     }
 
     static String valueOrEmpty(final Map<String, String> metadata, final String name) {

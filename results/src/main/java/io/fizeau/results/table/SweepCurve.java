@@ -7,8 +7,8 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
+import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.Metric;
-import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.util.Comparator;
 import java.util.List;
@@ -89,10 +89,9 @@ public record SweepCurve(
     /** Returns what limits the lowest rate that failed; empty if none failed, or the suite has no diagnosis. */
     Optional<Diagnosis> diagnosis(final Run run) {
         final List<String> limits = run.manifest().sweep().map(SweepResult::slo).orElse(List.of());
-        final Optional<Metric> limited = Metrics.PERCENTILES.stream()
-                .filter(name -> limits.stream().anyMatch(limit -> limit.startsWith(name + '=')))
-                .reduce((lower, higher) -> higher)
-                .map(Metrics::percentile);
+        final Optional<Metric> limited = SloLimit.parse(limits).stream()
+                .max(Comparator.comparingDouble(SloLimit::percentile))
+                .map(SloLimit::metric);
         return run.rows().stream()
                 .filter(row ->
                         contains(row) && row.key().number(RATE) == bracket().failedPerSecond())

@@ -317,7 +317,12 @@ record PlanPrinter(RunContext context) implements RunListener {
         final Suite suite = Suites.forPlanning(row.benchmark());
         final Slicing slicing = rows.slices().slicedRows().get(row);
         return "Each fork of " + suite.label() + ": "
-                + (slicing == null ? rows.jmh(row).describe(suite) : slicing.describe());
+                + (slicing == null ? rows.jmh(row).describe(suite) : slicing.describe()) + "; "
+                + NumberFormats.duration((double) rows.jmh(row)
+                        .totalMeasurementTime()
+                        .multipliedBy(row.rounds())
+                        .toNanos())
+                + " per row";
     }
 
     private void printBenchmarks(final Experiment experiment, final JarPlan rows) {

@@ -55,7 +55,7 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
         } else if (Suites.of(row.benchmark()).isEmpty()) {
             reason = "a plain JMH benchmark";
         } else if (!suite.isSliceable()) {
-            reason = "the suite needs continuous operation";
+            reason = "slices distort timers and queues";
         } else if (request.usesHosts() || request.server().isExternal()) {
             reason = "remote server";
         } else if (!jmh.options().getProfilers().isEmpty()
