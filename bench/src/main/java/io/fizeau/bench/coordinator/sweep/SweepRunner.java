@@ -363,7 +363,8 @@ public final class SweepRunner {
                     && tryExtend(ratePerSecond, durationAt(ratePerSecond))) {
                 final double extendedNs = (double) durationAt(ratePerSecond).toNanos();
                 return new StepReport(
-                        Map.of(OUTCOME_NOTE, "extended"), text + "; repeating for " + NumberFormats.duration(extendedNs));
+                        Map.of(OUTCOME_NOTE, "extended"),
+                        text + "; repeating for " + NumberFormats.duration(extendedNs));
             }
             search.onOutcome(ratePerSecond, evaluation.outcome());
             if (evaluation.isSaturated()) {
