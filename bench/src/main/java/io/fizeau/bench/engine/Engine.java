@@ -1,13 +1,16 @@
 package io.fizeau.bench.engine;
 
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Slices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -28,6 +31,7 @@ public final class Engine {
     private final ScenarioRunner scenarioRunner;
     private final Map<PlannedRow, Integer> consecutiveFailures = new HashMap<>();
     private final Map<PlannedRow, Duration> forkTimes = new HashMap<>(); // each row's share of its last round
+    private final Set<String> failedServers = new HashSet<>();
     private int failedForkCount; // written by recordOutcome
 
     /**
@@ -158,7 +162,11 @@ public final class Engine {
             return;
         }
         failedForkCount++;
-        progress.onMessage(row + " FAILED: " + outcome.reason());
+        // The failures of one server differ only in their counts.
+        final boolean isServerFault = outcome.findings().stream().anyMatch(ForkFinding::reportsFailedRequests);
+        if (!isServerFault || failedServers.add(row.name())) {
+            progress.onMessage(row + " FAILED: " + outcome.reason());
+        }
         if (consecutiveFailures.merge(row, 1, Integer::sum) == MAX_CONSECUTIVE_FAILURES) {
             progress.onMessage("giving up " + row + " after " + MAX_CONSECUTIVE_FAILURES + " consecutive failures"
                     + (outcome.notes().containsKey(Slices.GROUP_NOTE)

@@ -8,6 +8,7 @@ import io.fizeau.bench.fork.load.CreditBasedStream;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
@@ -61,9 +62,14 @@ public class Suite {
         return false;
     }
 
-    /** Returns whether the suite can measure a transport with {@link Guarantee#FIXED_REQUEST}. */
-    public boolean supportsFixedRequest() {
-        return needsOnlyEcho();
+    /** Returns what replaces the descriptor for a transport with {@link Guarantee#FIXED_REQUEST}; empty if the suite cannot measure one. */
+    public Optional<SuiteDescriptor> requestDescriptor() {
+        return needsOnlyEcho() ? Optional.of(descriptor) : Optional.empty();
+    }
+
+    /** Returns the descriptor that applies to a row with the given parameters. */
+    public final SuiteDescriptor descriptorOf(final Map<String, String> params) {
+        return WorkloadLabel.isRequest(params) ? requestDescriptor().orElseThrow() : descriptor;
     }
 
     /** Returns whether the suite uses a transport's group send. Other suites reject a spec that selects one. */

@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import io.fizeau.results.suite.DescriptorCatalog;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,11 +61,13 @@ public final class Suites {
                 .toList();
     }
 
-    /** Returns the descriptors of the suites to which any of the benchmarks belong, in display order. */
-    public static List<SuiteDescriptor> descriptors(final Collection<String> benchmarks) {
+    /** Returns the descriptors of the suites of some benchmarks in display order, given the parameters of one row of each. */
+    public static List<SuiteDescriptor> descriptors(final Map<String, Map<String, String>> paramsByBenchmark) {
         return INSTALLED.stream()
-                .map(Suite::descriptor)
-                .filter(suite -> benchmarks.stream().anyMatch(suite::containsBenchmark))
+                .flatMap(suite -> paramsByBenchmark.entrySet().stream()
+                        .filter(row -> suite.descriptor().containsBenchmark(row.getKey()))
+                        .limit(1)
+                        .map(row -> suite.descriptorOf(row.getValue())))
                 .toList();
     }
 

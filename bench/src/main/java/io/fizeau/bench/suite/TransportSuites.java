@@ -79,13 +79,26 @@ public final class TransportSuites implements SuiteProvider {
     /** One planted loss at a time. */
     public static final Suite RECOVERY = new RecoverySuite();
 
+    private static final SuiteDescriptor REQUEST_THROUGHPUT = SuiteDescriptor.builder(
+                    "throughput", "ThroughputBenchmark.oneWay", "Throughput, closed loop")
+            .diagnosed()
+            .primary(Metrics.THROUGHPUT, Metrics.P99)
+            .table(
+                    "Throughput: each response triggers the next request, so a slow server gets fewer; --rates measures an open loop.",
+                    SuiteColumn.of("rate", Metrics.THROUGHPUT),
+                    SuiteColumn.of(Metrics.P50).inAbridgedTable(),
+                    SuiteColumn.of(Metrics.P99),
+                    SuiteColumn.of(Metrics.MAX).inAbridgedTable(),
+                    RETRANSMISSIONS)
+            .build();
+
     /** A one-way stream. */
     public static final Suite ONE_WAY =
             new StreamSuite(SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
                     .diagnosed()
                     .primary(Metrics.THROUGHPUT)
                     .table(
-                            "Throughput: one-way messages, counted at the receiver, or the responses of an HTTP server; MB: 10^6 bytes of payload."
+                            "Throughput: one-way messages, counted at the receiver; MB: 10^6 bytes of payload."
                                     + " Over a link, model: the formula for the row's congestion control (pftk for reno); /model: goodput over model;"
                                     + " wire: bytes on the link per payload byte.",
                             SuiteColumn.of("rate", Metrics.THROUGHPUT),
@@ -101,8 +114,8 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.of("spurious", Metrics.SPURIOUS_RETRANSMISSIONS))
                     .build()) {
                 @Override
-                public boolean supportsFixedRequest() {
-                    return true;
+                public Optional<SuiteDescriptor> requestDescriptor() {
+                    return Optional.of(REQUEST_THROUGHPUT);
                 }
             };
 
@@ -247,7 +260,7 @@ public final class TransportSuites implements SuiteProvider {
 
         @Override
         public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
-            return transport.hasFixedRequest() ? Optional.empty() : requireOrderIfReliable(transport);
+            return requireOrderIfReliable(transport);
         }
 
         @Override

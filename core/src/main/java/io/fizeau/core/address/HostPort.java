@@ -4,6 +4,8 @@ import io.fizeau.core.error.TransportException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An IP endpoint.
@@ -60,8 +62,15 @@ public record HostPort(String host, int port) implements Address {
      * @throws TransportException if the host name cannot be resolved.
      */
     public InetSocketAddress resolve() {
+        return resolveAll().get(0);
+    }
+
+    /** Returns all addresses of the host in the order of preference, at least one. Blocks and fails as {@link #resolve()} does. */
+    public List<InetSocketAddress> resolveAll() {
         try {
-            return new InetSocketAddress(InetAddress.getByName(host), port);
+            return Stream.of(InetAddress.getAllByName(host))
+                    .map(address -> new InetSocketAddress(address, port))
+                    .toList();
         } catch (final UnknownHostException e) {
             throw TransportException.badRequest("address " + text() + ": the host '" + host + "' is not known here", e);
         }

@@ -220,8 +220,9 @@ public final class ConfiguredTransport {
             if (!(bindAddress instanceof HostPort hostPort)) {
                 throw TransportException.badRequest(spec.text() + " needs host:port, not " + bindAddress.text());
             }
-            final Collection<String> secrets =
-                    hasFixedRequest() ? RequestOptions.secrets(settings).values() : List.of();
+            final Collection<String> secrets = settings.isExplicit(RequestOptions.SECRETS_FILE)
+                    ? RequestOptions.secrets(settings).values()
+                    : List.of();
             final ThreadRole role = new ThreadRole(
                     "managed process", isClientOnly() ? ThreadRoleKind.WORKER : ThreadRoleKind.DRIVER, false);
             return RunningProcess.start(

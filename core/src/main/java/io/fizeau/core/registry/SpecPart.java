@@ -65,7 +65,8 @@ public record SpecPart(String name, Map<String, String> options) {
                         match -> Matcher.quoteReplacement(URLDecoder.decode(match.group(), StandardCharsets.UTF_8)));
     }
 
-    private static String encode(final String value) {
+    /** Returns the value of an option as a spec string has it, percent-encoded. */
+    public static String encode(final String value) {
         final StringBuilder text = new StringBuilder();
         for (final byte b : value.getBytes(StandardCharsets.UTF_8)) {
             final char c = (char) (b & 0xff);

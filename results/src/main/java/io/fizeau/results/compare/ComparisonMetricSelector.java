@@ -75,13 +75,18 @@ final class ComparisonMetricSelector {
         return selected;
     }
 
-    /** A selection replaces the default metrics, except what JMH itself reports for a jar. */
+    /** A selection replaces the default metrics, except what JMH itself reports for a jar, and unanswered requests. */
     private Set<String> metricIds(final RowPairing pairing) {
         final Set<String> ids = new LinkedHashSet<>();
         if (options.selectedMetrics().isEmpty() || isJar(pairing)) {
             ids.addAll(defaultMetricIds(pairing));
         }
         ids.addAll(options.selectedMetrics());
+        if (pairing.rows()
+                .anyMatch(side ->
+                        RowMetrics.value(side.row(), Metrics.UNANSWERED).forks().max() > 0)) {
+            ids.add(Metrics.UNANSWERED.id());
+        }
         return ids;
     }
 

@@ -11,6 +11,7 @@ import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
+import io.fizeau.results.suite.Metrics;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -170,7 +171,9 @@ public record MetricComparison(
 
     /** Returns the ratio in words, such as {@code 7% slower} or {@code 37x faster}. The ratio must be positive. */
     public String changeInWords() {
-        return OutcomeText.change(metric, reportedRatio());
+        return isUnansweredShare()
+                ? OutcomeText.word(metric, reportedRatio())
+                : OutcomeText.change(metric, reportedRatio());
     }
 
     /** Returns the verdict in a word or two: faster, slower, same, unclear, or why there was no test. */
@@ -195,6 +198,11 @@ public record MetricComparison(
 
     /** Returns the metric, both values and the change, such as {@code p50 2.00 us vs. 1.00 us, 2.0x slower}. */
     public String valuesText() {
+        if (isUnansweredShare()) {
+            return metric.label() + ' '
+                    + MetricValue.of(metric, value.forks().median()).text() + " vs. "
+                    + MetricValue.of(metric, baselineValue.forks().median()).text();
+        }
         return metric.label() + ' ' + value.text() + " vs. " + baselineValue.text()
                 + (reportedRatio() > 0 ? ", " + changeInWords() : "");
     }
@@ -275,5 +283,10 @@ public record MetricComparison(
                 && !hasEarlierVerdict
                 && !Double.isNaN(reportedRatio())
                 && !Double.isNaN(ratio.low());
+    }
+
+    /** That share is often 0 in a round, so its means and their ratio depend on its floor. They serve only the test. */
+    private boolean isUnansweredShare() {
+        return metric.id().equals(Metrics.UNANSWERED.id());
     }
 }

@@ -209,7 +209,9 @@ final class ScenarioGrouper {
         return switch (name) {
             case SIZE_PARAM -> key.workloadLabel();
             case RATE_PARAM ->
-                (key.number(RATE_PARAM) >= 100 ? NumberFormats.count(key.number(RATE_PARAM)) : value) + " msg/s";
+                (key.number(RATE_PARAM) >= 100 ? NumberFormats.count(key.number(RATE_PARAM)) : value)
+                        + ' '
+                        + WorkloadLabel.rateUnit(key.params());
             case IMPAIR_PARAM -> "link " + value;
             case SuiteDescriptor.TRANSPORT -> run.transportName(value);
             default -> JarRows.declaredName(name) + '=' + value;

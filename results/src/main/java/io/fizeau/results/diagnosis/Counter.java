@@ -18,6 +18,8 @@ public enum Counter {
     MAX_IN_FLIGHT("client:maxInFlight", "requests"),
     /** The mean latency of such a request while it is the only one; absent unless the load has reached that maximum. */
     UNLOADED_LATENCY("client:unloadedLatency", "ns"),
+    /** The CPUs that a managed server with such a request may use. */
+    SERVER_CPUS("server:cpus", "CPUs"),
     /** The CPU time of the managed process. */
     PROCESS_CPU(Metrics.PROCESS_CPU),
     /** The time in which the sending thread ran, except for its empty polls. */
@@ -82,7 +84,7 @@ public enum Counter {
     MEDIAN_LATENCY(Metrics.P50),
     /** The median time for which a message waited for the load generator. */
     SCHEDULE_LAG(Metrics.percentile("scheduleLag:p50")),
-    /** The median time from the acceptance of a message to its response, in an open loop or a window of requests. */
+    /** The median time from the acceptance of a message to its response, in an open loop. */
     FLIGHT_TIME(Metrics.percentile("flight:p50")),
     /** The CPUs that the JIT compilers used. */
     JIT(Metrics.fraction(WarmUpMetrics.JIT)),

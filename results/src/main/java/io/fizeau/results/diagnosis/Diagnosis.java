@@ -123,7 +123,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
 
     /** Returns what a user can do about this diagnosis of a row, if no setting relieves it. */
     public String nextStep(final Row row) {
-        if (!row.key().params().containsKey(WorkloadLabel.REQUEST)) {
+        if (!WorkloadLabel.isRequest(row.key().params())) {
             return ofMedian(row).filter(this::hasBusyThread).isPresent()
                     ? "find the hot spots with 'fizeau run --flamegraph'"
                     : bottleneck.nextStep();

@@ -22,15 +22,17 @@ final class RequestRules {
     static final List<Function<Evidence, Optional<Diagnosis>>> FOR_RATE = List.of(
             RateRules::linkRate,
             CommonRules::emulator,
-            CommonRules::cpuShortage,
+            RequestRules::coldClient,
             RequestRules::busyClient,
             RequestRules::busyServer,
+            CommonRules::cpuShortage,
             RequestRules::connections,
             CommonRules::generator,
             RequestRules::queueAtServer);
 
     static final List<Function<Evidence, Optional<Diagnosis>>> FOR_LATENCY = List.of(
             LatencyRules::environment,
+            RequestRules::coldClient,
             RequestRules::busyClient,
             RequestRules::busyServer,
             RequestRules::connections,
@@ -46,21 +48,34 @@ final class RequestRules {
     /** One side is the limit of a latency if it takes this many times as long as the other. */
     private static final double ASYMMETRY = 2;
 
+    /** The share of a CPU from which the client's compilers and collector distort a result, unless its thread has less work too. */
+    private static final double COLD_CLIENT_CPU = 0.15;
+
     private RequestRules() {}
 
-    private static Optional<Diagnosis> busyClient(final Evidence row) {
-        final boolean sleepsOften =
-                Double.isNaN(serverCpus(row)) && row.get(Counter.WAKE_UPS) >= CommonRules.FREQUENT_WAKE_UPS_PER_MESSAGE;
+    private static Optional<Diagnosis> coldClient(final Evidence row) {
         return Diagnosis.when(
-                row.get(CLIENT_BUSY) >= (sleepsOften || serverCpus(row) >= FULL_CPU ? FULL_CPU : CommonRules.SATURATED),
+                row.get(Counter.OTHER_THREADS) >= COLD_CLIENT_CPU && row.get(CLIENT_BUSY) >= COLD_CLIENT_CPU,
+                Bottleneck.CLIENT,
+                "its JIT compilers and GC used " + row.text(Counter.OTHER_THREADS) + " of a CPU");
+    }
+
+    /** A client that shares its CPU is also saturated if it does most of the work there, and never waits for a response. */
+    private static Optional<Diagnosis> busyClient(final Evidence row) {
+        final boolean sleepsOften = row.get(Counter.WAKE_UPS) >= CommonRules.FREQUENT_WAKE_UPS_PER_MESSAGE;
+        final boolean isAlwaysRunnable = row.sum(CLIENT_BUSY, Counter.CLIENT_RUN_QUEUE) >= FULL_CPU;
+        return Diagnosis.when(
+                row.get(CLIENT_BUSY) >= (sleepsOften ? FULL_CPU : CommonRules.SATURATED)
+                        || (isAlwaysRunnable && row.get(CLIENT_BUSY) >= 0.5),
                 Bottleneck.CLIENT,
                 busyText(row));
     }
 
-    /** A server with several CPUs may have more of them left. */
+    /** A server is saturated if it uses all its CPUs, or just one, as a single thread or a global lock does. */
     private static Optional<Diagnosis> busyServer(final Evidence row) {
-        return Diagnosis.when(
-                serverCpus(row) >= FULL_CPU && serverCpus(row) <= 1 / FULL_CPU, Bottleneck.SERVER, busyText(row));
+        final double cpus = serverCpus(row);
+        final boolean usesAll = cpus >= CommonRules.SATURATED * row.get(Counter.SERVER_CPUS);
+        return Diagnosis.when(cpus >= FULL_CPU && (usesAll || cpus <= 1 / FULL_CPU), Bottleneck.SERVER, busyText(row));
     }
 
     /** By Little's law, a full window's latency is its size times the interval. If a lone request takes as long, none has queued at the server. */
@@ -73,7 +88,8 @@ final class RequestRules {
 
     /** A queue also delays the median request. Rare slow requests, which the probe can miss, raise only the mean. */
     private static Optional<Diagnosis> queueAtServer(final Evidence row) {
-        final double loadedNs = Math.min(loadedLatencyNs(row), row.get(Counter.FLIGHT_TIME));
+        final double medianNs = row.get(row.get(Counter.FLIGHT_TIME) > 0 ? Counter.FLIGHT_TIME : MEDIAN_LATENCY);
+        final double loadedNs = Math.min(loadedLatencyNs(row), medianNs);
         return Diagnosis.when(
                 hasNoHiddenQueue(row) && row.sum(UNLOADED_LATENCY) <= MAX_UNQUEUED_SHARE * loadedNs,
                 Bottleneck.SERVER,

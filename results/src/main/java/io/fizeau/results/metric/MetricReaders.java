@@ -26,8 +26,8 @@ public final class MetricReaders {
         if (Metrics.PERCENTILES.contains(id)) {
             return Percentile.of(row, id);
         }
-        // The subject of a fixed request is the server. Its client spins, so it costs as much as it waits.
-        if (row.key().params().containsKey(WorkloadLabel.REQUEST)
+        // The subject of a fixed request is the server.
+        if (WorkloadLabel.isRequest(row.key().params())
                 && List.of(Metrics.CLIENT_CPU.id(), Metrics.CLIENT_ALLOCATION.id())
                         .contains(id)) {
             return fork -> Double.NaN;

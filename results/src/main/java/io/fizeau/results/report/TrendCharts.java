@@ -60,7 +60,7 @@ final class TrendCharts {
         return switch (parameter) {
             case IMPAIR -> "packet loss (%)";
             case "messageBytes" -> "message size (B)";
-            case "rate" -> "offered rate (msg/s)";
+            case "rate" -> "offered rate (1/s)";
             default -> parameter;
         };
     }

@@ -34,8 +34,8 @@ public final class WorkloadLabel {
 
     /** Returns the label of a row's parameters. */
     public static String of(final Map<String, String> params) {
-        if (params.containsKey(REQUEST)) {
-            return params.get(REQUEST);
+        if (isRequest(params)) {
+            return params.getOrDefault(REQUEST, "");
         }
         final String payload = params.getOrDefault(PAYLOAD, "random");
         return Document.joinNonEmpty(
@@ -46,9 +46,19 @@ public final class WorkloadLabel {
                 payload.equals("random") ? "" : "samples " + payload);
     }
 
+    /** Returns whether a row measures a server that gets a fixed request, and not a transport. */
+    public static boolean isRequest(final Map<String, String> params) {
+        return params.containsKey(REQUEST);
+    }
+
+    /** Returns the unit of a row's offered rate. */
+    public static String rateUnit(final Map<String, String> params) {
+        return isRequest(params) ? "requests/s" : "msg/s";
+    }
+
     /** Returns whether the requests and responses of a row have more than one size. */
     public static boolean hasWorkload(final Map<String, String> params) {
-        return !params.getOrDefault(WORKLOAD, "none").equals("none") || params.containsKey(REQUEST);
+        return !params.getOrDefault(WORKLOAD, "none").equals("none") || isRequest(params);
     }
 
     /** Returns whether the label of a row's message size already describes another of its parameters. */

@@ -87,6 +87,12 @@ public final class Metrics {
     public static final Metric PROCESS_CPU =
             lowerIsBetter("process:cpu.norm", "process CPU time", "ns/op").withKind(MetricKind.COST);
 
+    /** The share of the sent requests whose connection the server closed instead of responding. The client sends them again. */
+    public static final Metric UNANSWERED = lowerIsBetter("requests:unanswered", "unanswered requests", FRACTION)
+            .withKind(MetricKind.COST)
+            .withFloor(1e-5)
+            .withZeroText("none");
+
     /** The bytes that the client's threads allocate per message. */
     public static final Metric CLIENT_ALLOCATION = cost("client:alloc.norm", "client allocation", "B/op");
 
@@ -143,6 +149,7 @@ public final class Metrics {
                             CLIENT_CPU,
                             SERVER_CPU,
                             PROCESS_CPU,
+                            UNANSWERED,
                             CLIENT_ALLOCATION,
                             SERVER_ALLOCATION,
                             JVM_ALLOCATION,

@@ -10,6 +10,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,6 +52,9 @@ final class DerivedSettings {
                         .removeAll(TransportParameter.parse(row.key().transport())
                                 .options()
                                 .keySet());
+                if (WorkloadLabel.isRequest(row.key().params())) {
+                    derived.remove("wait"); // a detail of the client, which is not under test
+                }
                 derived.forEach((name, value) -> valuesByOption
                         .computeIfAbsent(name, any -> new LinkedHashSet<>())
                         .add(value));

@@ -77,7 +77,7 @@ public record RowDetails(RunEvaluation evaluation, List<Row> rows) implements Co
     private static String name(final Run run, final Row row) {
         final Map<String, String> params = new HashMap<>(row.key().params());
         params.computeIfPresent(SuiteDescriptor.TRANSPORT, (name, spec) -> run.transportName(spec));
-        if (params.containsKey(WorkloadLabel.REQUEST)) {
+        if (WorkloadLabel.isRequest(params)) {
             params.remove(WorkloadLabel.MESSAGE_BYTES);
         }
         return row.key().simpleName() + ' ' + new RowKey("", params).paramText();

@@ -6,13 +6,10 @@ import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.LabeledText;
-import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,37 +68,12 @@ final class TransportSettings {
                                 .distinct()
                                 .toList())
                 .forEach(lines::add);
-        LabeledText.of("responses", responses(evaluation)).forEach(lines::add);
+        lines.addAll(ResponseSummary.lines(evaluation));
         evaluation.scenarios().stream()
                 .filter(scenario -> scenario.suite().metrics().contains(Metrics.BATCH_SIZE))
                 .flatMap(scenario -> batchSizeWarning(evaluation, scenario).stream())
                 .distinct()
                 .forEach(lines::add);
-        return lines;
-    }
-
-    /** Describes the responses of each server that got a fixed request, over all its rows. */
-    private static List<String> responses(final RunEvaluation evaluation) {
-        final Map<String, List<ForkResult>> forksByName = new LinkedHashMap<>();
-        evaluation.scenarios().stream()
-                .flatMap(scenario -> scenario.members().stream())
-                .filter(member -> member.key().params().containsKey(WorkloadLabel.REQUEST))
-                .forEach(member -> forksByName
-                        .computeIfAbsent(member.name(), any -> new ArrayList<>())
-                        .addAll(member.row().successfulForks()));
-        final List<String> lines = new ArrayList<>();
-        forksByName.forEach((name, forks) -> {
-            final ToDoubleFunction<String> total = counter -> forks.stream()
-                    .mapToDouble(fork -> ForkMetrics.count(fork, "transport:" + counter))
-                    .sum();
-            final double requests = total.applyAsDouble("requests");
-            if (requests > 0) {
-                lines.add(name + ": " + NumberFormats.bytes(Math.round(total.applyAsDouble("receivedBytes") / requests))
-                        + " each, with headers; "
-                        + NumberFormats.pluralize(Math.round(total.applyAsDouble("reconnects")), "reconnect") + " in "
-                        + NumberFormats.pluralize(Math.round(requests), "request"));
-            }
-        });
         return lines;
     }
 

@@ -8,6 +8,7 @@ import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.stream.Stream;
@@ -91,11 +92,14 @@ final class OpenLoopRules {
                         counter(row, "corrupt", "messages corrupt", "{messages:message} corrupt", true),
                         counter(row, "duplicated", "messages duplicated", "{messages:message} duplicated", isReliable),
                         counter(
-                                row,
-                                "reordered",
-                                "messages reordered",
-                                "{messages:message} out of order",
-                                guarantees.contains("ordered")))
+                                        row,
+                                        "reordered",
+                                        "messages reordered",
+                                        "{messages:message} out of order",
+                                        guarantees.contains("ordered"))
+                                // Requests on different connections have no order.
+                                .filter(finding ->
+                                        !WorkloadLabel.isRequest(row.key().params())))
                 .flatMap(findings -> findings);
     }
 

@@ -13,7 +13,7 @@ class RequestRulesTest {
     @CsvSource({
         "SATURATING, 0.95, 95, 150, 0, CLIENT",
         "SATURATING, 0.8, NaN, 150, 0, CLIENT",
-        "SATURATING, 0.8, 98, 150, 0, SERVER",
+        "SATURATING, 0.8, 98, 150, 0, CLIENT",
         "SATURATING, 0.2, 10, 150, 0, SERVER",
         "SATURATING, 0.2, 10, 950, 0, CONNECTIONS",
         "SATURATING, 0.2, NaN, 950, 900, CONNECTIONS",
@@ -93,5 +93,31 @@ class RequestRulesTest {
                         60e3));
 
         assertThat(Diagnosis.of(evidence).bottleneck()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.05, 0.6, 0.01, SERVER", "0.55, 0.4, 0.01, CLIENT", "0.3, 0.1, 0.3, CLIENT", "0.03, 0.1, 0.3, SERVER"
+    })
+    void shouldBlameAServerOnAllCpusUnlessTheClientIsSaturatedOrCold(
+            double clientBusy, double runQueue, double otherThreads, Bottleneck expected) {
+        Map<Counter, Double> counters = Map.of(
+                Counter.MESSAGE_INTERVAL,
+                100e3,
+                Counter.MAX_IN_FLIGHT,
+                10.0,
+                Counter.PROCESS_CPU,
+                240e3,
+                Counter.SERVER_CPUS,
+                3.0,
+                Counter.CLIENT_BUSY,
+                clientBusy,
+                Counter.CLIENT_RUN_QUEUE,
+                runQueue,
+                Counter.OTHER_THREADS,
+                otherThreads);
+
+        assertThat(Diagnosis.of(new Evidence(Load.SATURATING, TailLatency.NONE, counters))
+                        .bottleneck())
+                .isEqualTo(expected);
     }
 }

@@ -276,4 +276,9 @@ public final class KeyDirectory {
     public String toString() {
         return "keys in " + path;
     }
+
+    /** Returns the PEM file with the directory's own certificate. */
+    public Path certificateFile() {
+        return path().resolve(KeyFiles.CERTIFICATE_FILE);
+    }
 }

@@ -28,6 +28,9 @@ public record CpuPlacement(OptionalInt client, OptionalInt server, int serverCpu
     /** The option value that disables pinning. */
     public static final String NONE = "none";
 
+    /** With fewer cores, one is too large a share to withhold from an unpinned server. */
+    private static final int MIN_CORES_FOR_EXCLUSIVE_CLIENT = 4;
+
     private static final Pattern CPU_WITH_COUNT = Pattern.compile("(auto|\\d+):([1-9]\\d{0,3})");
 
     /** Creates a placement with one CPU for the server. */
@@ -88,6 +91,25 @@ public record CpuPlacement(OptionalInt client, OptionalInt server, int serverCpu
                 serverCpu.equals(AUTO)
                         ? best.stream().mapToInt(pair -> pair.server.cpu()).findAny()
                         : server);
+    }
+
+    /** Resolves the client's CPU if the server may use all CPUs. By default, the client is pinned only if it gets a core to itself. */
+    public static CpuPlacement besideUnpinnedServer(
+            final String clientCpu, final CpuSet allowedCpus, final CpuTopology topology) {
+        final boolean isPinned =
+                !clientCpu.equals(AUTO) || topology.coreCount(allowedCpus) >= MIN_CORES_FOR_EXCLUSIVE_CLIENT;
+        return choose(isPinned ? clientCpu : NONE, NONE, allowedCpus, topology);
+    }
+
+    /** Returns the CPUs of such a server: all, except for a core that the client has to itself. */
+    public CpuSet unpinnedServerCpus(final CpuSet allowedCpus, final CpuTopology topology) {
+        if (client.isEmpty() || topology.coreCount(allowedCpus) < MIN_CORES_FOR_EXCLUSIVE_CLIENT) {
+            return allowedCpus;
+        }
+        final CpuSet clientCore = topology.locate(client.getAsInt()).core();
+        return CpuSet.of(IntStream.of(allowedCpus.toArray())
+                .filter(cpu -> !clientCore.contains(cpu))
+                .toArray());
     }
 
     /** Describes the automatic placement on this host, as part of a sentence. */

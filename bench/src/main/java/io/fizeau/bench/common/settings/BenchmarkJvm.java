@@ -37,14 +37,12 @@ public final class BenchmarkJvm {
     public static final String COMPILE_STUBS_EARLY = "-XX:CompileCommand=CompileThresholdScaling,*_jmhTest::*,0.02";
 
     /**
-     * For the client of a running server. It is not under test, and gets only as many responses as that server gives. At 250
-     * per second, the default thresholds would keep it in profiled code for 20 s. Lowering C1's too would prolong
-     * the warm-up with rarely used code.
+     * For the client of an HTTP server, whose code must stay compiled when it changes servers: a slow one gives too few responses
+     * for a quick recompilation. So C2 does not speculate on the profile, and compiles small units. That costs little, because
+     * the client spends most of its time in the kernel.
      */
-    public static final List<String> COMPILE_CLIENT_EARLY = List.of(
-            "-XX:Tier4InvocationThreshold=500",
-            "-XX:Tier4MinInvocationThreshold=300",
-            "-XX:Tier3InvokeNotifyFreqLog=8");
+    public static final List<String> STABLE_CLIENT_CODE = List.of(
+            "-XX:PerMethodTrapLimit=0", "-XX:PerBytecodeTrapLimit=0", "-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=60");
 
     private static final String CDS_ARCHIVE_PREFIX = "-XX:SharedArchiveFile=";
 
@@ -128,9 +126,7 @@ public final class BenchmarkJvm {
 
     /** Returns whether an argument is a default of the harness, or one of its system properties. */
     public static boolean isDefault(final String argument) {
-        return flags().contains(argument)
-                || COMPILE_CLIENT_EARLY.contains(argument)
-                || argument.startsWith("-Dfizeau.");
+        return flags().contains(argument) || STABLE_CLIENT_CODE.contains(argument) || argument.startsWith("-Dfizeau.");
     }
 
     /** Returns the default flags in command line order. */

@@ -87,7 +87,7 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() {
         final Transports registry = pluginOption.transportsFor(home, spec);
         final ConfiguredTransport transport = registry.resolve(spec);
-        if (transport.hasFixedRequest()) {
+        if (!TckResults.appliesTo(transport)) {
             throw TransportException.badRequest("the TCK does not apply to "
                     + transport.transport().name() + ", which sends only the request of 'fizeau run --url'");
         }

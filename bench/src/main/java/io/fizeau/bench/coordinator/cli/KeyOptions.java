@@ -3,16 +3,22 @@ package io.fizeau.bench.coordinator.cli;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.KeyVisibility;
 import io.fizeau.bench.coordinator.experiment.ValueArity;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Turns the keys of an experiment into picocli's options, and their matches back into an experiment. Stateless. */
 final class KeyOptions {
+    private static final Map<ExperimentKey<?>, String> WRK_OPTIONS =
+            Map.of(ExperimentKeys.HEADER, "-H", ExperimentKeys.CONNECTIONS, "-c", ExperimentKeys.DURATION, "-d");
+
     private KeyOptions() {}
 
     /** Adds the option of each key that has one. Picocli only collects the texts. */
@@ -25,7 +31,9 @@ final class KeyOptions {
     }
 
     private static OptionSpec option(final ExperimentKey<?> key) {
-        final OptionSpec.Builder option = OptionSpec.builder(key.option())
+        final OptionSpec.Builder option = OptionSpec.builder(
+                        Stream.concat(Stream.ofNullable(WRK_OPTIONS.get(key)), Stream.of(key.option()))
+                                .toArray(String[]::new))
                 .paramLabel(key.label())
                 .description(key.description().replace("%", "%%"))
                 .order(key.visibility() == KeyVisibility.COMMON ? -2 : 0);

@@ -30,6 +30,7 @@ import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.jar.JarPlan;
 import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.RowPlan;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
@@ -84,7 +85,8 @@ record PlanPrinter(RunContext context) implements RunListener {
         printSummary(plan, variants, eta);
         if (plan.rows() instanceof SuitePlan) {
             println(Diagnostics.loadSummary());
-            if (plan.servers().noneMatch(ServerLocation::isExternal)) {
+            if (plan.servers().noneMatch(ServerLocation::isExternal)
+                    && plan.rows().transports().stream().noneMatch(ConfiguredTransport::isClientOnly)) {
                 println("Default CPU affinity: " + CpuPlacement.describeDefault() + '.');
             }
         }
@@ -117,13 +119,14 @@ record PlanPrinter(RunContext context) implements RunListener {
         final String limits =
                 sweep.limits().stream().map(limit -> " or " + limit.text()).collect(Collectors.joining());
         final String confirmation = sweep.isConfirmed()
-                ? ", confirmed by " + SweepPlan.CONFIRMATION_FORKS + " forks of "
+                ? ", confirmed by " + NumberFormats.pluralize(SweepPlan.CONFIRMATION_FORKS, unit(plan.rows())) + " of "
                         + SWEEP_TIME.format(sweep.confirmationTime())
                 : "";
         println("Sweep: " + NumberFormats.pluralize(plan.schedule().rows().size(), "row")
                 + ", from " + plan.experiment().get(SWEEP_FROM) + "/s until the rate" + limits
                 + " fails, to within " + SWEEP_PRECISION.format(sweep.precision())
-                + ", " + NumberFormats.pluralize(sweep.rounds(), "fork") + " of " + SWEEP_TIME.format(sweep.stepTime())
+                + ", " + NumberFormats.pluralize(sweep.rounds(), unit(plan.rows())) + " of "
+                + SWEEP_TIME.format(sweep.stepTime())
                 + " near the limit" + confirmation + ", about "
                 + NumberFormats.estimate(sweep.estimatedDuration().plus(eta.minRemaining()))
                 + "; seed " + plan.schedule().seed());
@@ -137,9 +140,17 @@ record PlanPrinter(RunContext context) implements RunListener {
                 : "Preset " + experiment.preset().name() + ": "
                         + NumberFormats.pluralize(schedule.rows().size(), "row");
         println(size + ", " + NumberFormats.pluralize(schedule.rounds(), "round") + fewerRounds(schedule)
-                + ", " + NumberFormats.pluralize(plan.rows().forkCount(), "fork")
+                + ", " + NumberFormats.pluralize(plan.rows().forkCount(), unit(plan.rows()))
                 + ", about " + eta.text() + " in total; seed " + schedule.seed());
-        if (!plan.policy().isSliced()) {
+        if (plan.rows() instanceof SuitePlan rows && rows.sendsRequests()) {
+            println("Method: one warm client; blocks of "
+                    + rows.rows().stream()
+                            .map(row -> NumberFormats.duration((double)
+                                            rows.jmh(row).totalMeasurementTime().toNanos()) + " for "
+                                    + Suites.forPlanning(row.benchmark()).label())
+                            .distinct()
+                            .collect(Collectors.joining(", ")));
+        } else if (!plan.policy().isSliced()) {
             println("Method: " + SlicePlan.NONE.description()
                     + (experiment.get(NO_SLICES)
                             ? " (--no-slices)"
@@ -159,6 +170,10 @@ record PlanPrinter(RunContext context) implements RunListener {
         if (plan.rows() instanceof SuitePlan rows) {
             WorkloadText.coverageNotes(rows).forEach(this::println);
         }
+    }
+
+    private static String unit(final RowPlan rows) {
+        return rows.sendsRequests() ? "block" : "fork";
     }
 
     /** Names the suites that run in only some of the rounds; empty if there are none. */
@@ -289,8 +304,7 @@ record PlanPrinter(RunContext context) implements RunListener {
                         + String.join(" ", variant.jvmCommand()));
             }
         }
-        if (plan.rows().transports().isEmpty()
-                || !plan.rows().transports().stream().allMatch(ConfiguredTransport::hasFixedRequest)) {
+        if (!plan.rows().sendsRequests()) {
             println("Conformance tests: "
                     + (experiment.get(SKIP_TCK)
                             ? "skipped"
@@ -316,7 +330,7 @@ record PlanPrinter(RunContext context) implements RunListener {
     private static String describeForks(final SuitePlan rows, final PlannedRow row) {
         final Suite suite = Suites.forPlanning(row.benchmark());
         final Slicing slicing = rows.slices().slicedRows().get(row);
-        return "Each fork of " + suite.label() + ": "
+        return "Each " + unit(rows) + " of " + suite.label() + ": "
                 + (slicing == null ? rows.jmh(row).describe(suite) : slicing.describe()) + "; "
                 + NumberFormats.duration((double) rows.jmh(row)
                         .totalMeasurementTime()

@@ -108,7 +108,10 @@ final class ServeCommand implements Callable<Integer> {
             RemoteManifest.write(manifestFile, spec, BuildInfo.read(home));
         }
         final CpuSet allowedCpus = CpuAffinity.allowed();
-        final CpuPlacement placement = CpuPlacement.choose(CpuPlacement.NONE, cpu, allowedCpus);
+        final CpuPlacement placement = CpuPlacement.choose(
+                CpuPlacement.NONE,
+                transport.isClientOnly() && cpu.equals(CpuPlacement.AUTO) ? CpuPlacement.NONE : cpu,
+                allowedCpus);
         final CountDownLatch stopRequested = new CountDownLatch(1);
         final CountDownLatch closed = new CountDownLatch(1);
         final AtomicReference<@Nullable String> failure = new AtomicReference<>();

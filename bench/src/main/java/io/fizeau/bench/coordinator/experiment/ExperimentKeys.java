@@ -67,7 +67,7 @@ public final class ExperimentKeys {
     public static final ExperimentKey<String> CONNECTIONS = advanced(
             "connections",
             FOR_TRANSPORTS,
-            ValueType.TEXT,
+            ValueType.TEXT.rewriting("(?<=\\d)[kK]$", "000"), // as in wrk
             "N",
             "the maximum number of connections to --url; default: 10 for throughput, and up to "
                     + RequestOptions.CONNECTIONS.defaultText() + " for an open loop");
@@ -265,7 +265,7 @@ public final class ExperimentKeys {
             FOR_ALL,
             ValueType.FLAG,
             "",
-            "redact host names, addresses, user names and paths in the run folder");
+            "redact host names, addresses, user names, paths, query values and servers' commands in the run folder");
     public static final ExperimentKey<List<String>> SUITES = common(
             "suites",
             FOR_SUITES,
@@ -279,7 +279,7 @@ public final class ExperimentKeys {
             "NAME",
             "the variant, transport, policy or codec with which the others are compared; default: the first");
     public static final ExperimentKey<List<String>> RATES =
-            common("rates", FOR_SUITES, ValueType.LIST, "RATE", "offered rates in msg/s, such as 10k,100k");
+            common("rates", FOR_SUITES, ValueType.LIST, "RATE", "offered rates per second, such as 10k,100k");
     public static final ExperimentKey<Optional<Preset>> PRESET = common(
             "preset",
             FOR_SUITES,
@@ -302,7 +302,8 @@ public final class ExperimentKeys {
     public static final ExperimentKey<Duration> DURATION = common(
             "duration",
             FOR_SUITES,
-            ValueType.duration(Duration.ofMillis(1), Duration.ofDays(2)),
+            ValueType.duration(Duration.ofMillis(1), Duration.ofDays(2))
+                    .rewriting("^\\d+$", "$0s"), // seconds, as in wrk
             "TIME",
             "the measured time of each row, divided among the planned rounds; default: the preset's time, raised to "
                     + TAIL_DURATION.toSeconds() + "s for openloop");
@@ -394,7 +395,7 @@ public final class ExperimentKeys {
             "LIMIT",
             "the latency limits (SLOs), such as p50=20us,p99.9=1ms; each applies to p50, p90, p99, p99.9, p99.99 or max");
     public static final ExperimentKey<String> SWEEP_FROM =
-            common("from", FOR_SWEEP, ValueType.TEXT.withDefault("1k"), "RATE", "the initial rate in msg/s");
+            common("from", FOR_SWEEP, ValueType.TEXT.withDefault("1k"), "RATE", "the initial rate per second");
     public static final ExperimentKey<String> SWEEP_ARRIVALS = common(
             "arrivals",
             FOR_SWEEP,

@@ -26,8 +26,9 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * @param options the parsed JMH options.
  * @param warmup the fixed part of the warm-up, unless {@code -w} sets it.
  * @param minTimes the lower limits that follow from a row's link.
+ * @param isBlock whether a warm client measures a server, in place of a fork.
  */
-public record JmhArguments(Options options, Duration warmup, IterationTimes minTimes) {
+public record JmhArguments(Options options, Duration warmup, IterationTimes minTimes, boolean isBlock) {
     /**
      * The supported options, each of which takes one value. Any other option would either change the meaning of a
      * metric or have no effect.
@@ -90,7 +91,8 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
             return new JmhArguments(
                     new CommandLineOptions(normalized.toArray(new String[0])),
                     warmup.isZero() ? DEFAULT_TIME : warmup,
-                    IterationTimes.ZERO);
+                    IterationTimes.ZERO,
+                    false);
         } catch (final CommandLineOptionException e) {
             throw TransportException.badRequest(
                     "JMH cannot parse '" + String.join(" ", normalized) + "': " + firstLine(e.getMessage()), e);
@@ -99,7 +101,12 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
 
     /** Returns a copy with other lower limits. */
     public JmhArguments withMinTimes(final IterationTimes times) {
-        return new JmhArguments(options, warmup, times);
+        return new JmhArguments(options, warmup, times, isBlock);
+    }
+
+    /** Returns a copy for blocks, or for forks. */
+    public JmhArguments withBlocks(final boolean usesBlocks) {
+        return new JmhArguments(options, warmup, minTimes, usesBlocks);
     }
 
     /** Returns the arguments with only the last value of each option, or throws if an option is not supported. */
@@ -236,10 +243,12 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
     /**
      * Returns the number of warm-up iterations: the user's value, or the default for the suite. Each iteration starts
      * after the JIT has compiled the hot code of the previous one, so several short iterations leave less to compile
-     * than one long one. An emulated link needs one long iteration, in which TCP's sending rate converges.
+     * than one long one. An emulated link needs one long iteration, in which TCP's sending rate converges. A block
+     * has nothing to compile.
      */
     public int warmupIterations(final Suite suite) {
-        final boolean canSplit = !options.getWarmupTime().hasValue()
+        final boolean canSplit = !isBlock
+                && !options.getWarmupTime().hasValue()
                 && !suite.linkUse().isRequired()
                 && minTimes.warmUp().isZero();
         return options.getWarmupIterations().orElse(canSplit ? DEFAULT_WARM_UP_ITERATIONS : 1);
@@ -263,7 +272,8 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
         return options.getWarmupIterations().hasValue()
                         || options.getWarmupTime().hasValue()
                 ? Duration.ZERO
-                : warmup.multipliedBy(WARM_UP_LIMIT_FACTOR);
+                : (isBlock ? Collections.max(List.of(warmup, DEFAULT_TIME)) : warmup)
+                        .multipliedBy(WARM_UP_LIMIT_FACTOR);
     }
 
     /** Returns the number of measurement iterations of a fork. */

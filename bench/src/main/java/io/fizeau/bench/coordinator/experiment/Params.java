@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.bench.common.workload.Workload;
+import io.fizeau.core.message.BenchmarkFrame;
+import io.fizeau.core.settings.CommonOptions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -44,6 +46,15 @@ public final class Params {
             "--server",
             IMPAIR,
             "--impair");
+
+    /** The parameters that describe Fizeau's own messages. A fixed request replaces those, so one value of each is enough. */
+    public static final Map<String, String> UNUSED_BY_REQUESTS = Map.of(
+            MESSAGE_BYTES,
+            Integer.toString(BenchmarkFrame.HEADER_BYTES),
+            CommonOptions.SENDS.name(),
+            "each",
+            CONNECTIONS,
+            "1");
 
     private Params() {}
 

@@ -126,8 +126,10 @@ public final class ServerSpecs {
             key.rejectIf(!experiment.isDefault(key), "cannot be combined with several URLs");
         }
         final List<PlannedVariant> variants = new ArrayList<>();
+        final List<String> names = ExperimentException.attributeTo(
+                URL.name(), () -> UrlNames.of(urls, experiment.get(ExperimentKeys.REDACT)));
         for (final String url : urls) {
-            variants.add(PlannedVariant.named("url" + (variants.size() + 1))
+            variants.add(PlannedVariant.named(names.get(variants.size()))
                     .withServer(ServerOptions.of(Experiment.ofSuites().with(URL, List.of(url)))));
         }
         return experiment.without(URL).withVariants(variants);

@@ -77,6 +77,21 @@ record ValueType<T>(
         return new ValueType<>(arity, value, true, parser, formatter, pathResolver);
     }
 
+    /** Returns a type that rewrites each text before it parses it. */
+    ValueType<T> rewriting(final String regex, final String replacement) {
+        return new ValueType<>(
+                arity,
+                fallback,
+                hasDefault,
+                (name, texts) -> parser.apply(
+                        name,
+                        texts.stream()
+                                .map(text -> text.replaceFirst(regex, replacement))
+                                .toList()),
+                formatter,
+                pathResolver);
+    }
+
     ValueType<T> asPath() {
         return asPathIf((text, file) -> true);
     }

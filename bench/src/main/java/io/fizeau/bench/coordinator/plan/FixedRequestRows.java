@@ -7,11 +7,13 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SIZES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.URL;
 
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.suite.IterationTimes;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.TransportSuites;
-import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.settings.CommonOptions;
@@ -22,9 +24,11 @@ import io.fizeau.results.suite.LoadModel;
 import io.fizeau.transports.http.HttpClientOptions;
 import io.fizeau.transports.http.HttpUrl;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -32,19 +36,53 @@ import java.util.stream.Stream;
 
 /** Plans the rows of one benchmark for a transport that sends a fixed request, and rejects what would have no effect on them. Immutable. */
 record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
-    /** The parameters that describe Fizeau's own messages. Those are not sent, so one value of each is enough. */
-    private static final Map<String, String> UNUSED_PARAMS = Map.of(
-            Params.MESSAGE_BYTES,
-            Integer.toString(BenchmarkFrame.HEADER_BYTES),
-            CommonOptions.SENDS.name(),
-            "each",
-            Params.CONNECTIONS,
-            "1");
+    /** The fixed part of a block's warm-up, in which it opens its connections. */
+    private static final Duration WARM_UP = Duration.ofMillis(100);
+
+    private static final Duration MIN_BLOCK = Duration.ofSeconds(1);
+
+    /** An open loop needs longer to build up its queues. */
+    private static final Duration MIN_OPEN_LOOP_BLOCK = Duration.ofSeconds(5);
+
+    private static final Duration BLOCK_OVERHEAD = Duration.ofMillis(700);
+
+    /** The typical time in which a managed server starts and warms up. */
+    private static final Duration SERVER_START = Duration.ofSeconds(2);
+
+    /** Returns the planner of a transport's rows, if it sends a fixed request. All later steps ask {@link WorkloadLabel#isRequest}. */
+    static Optional<FixedRequestRows> of(
+            final SuiteRequest request, final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
+        return transport.hasFixedRequest() ? Optional.of(new FixedRequestRows(request, benchmark)) : Optional.empty();
+    }
+
+    /** Returns the JMH options of a benchmark's blocks, given those of a fork. Only JMH's {@code -r} gives shorter blocks than the minimum. */
+    static JmhArguments jmh(final SelectedBenchmark benchmark, final JmhArguments fork) {
+        final boolean isWarmUpSet = benchmark.selections().stream()
+                .anyMatch(selection -> !selection.warmup().isZero());
+        final Duration minTime =
+                benchmark.suite().descriptor().loop() == LoadModel.OPEN ? MIN_OPEN_LOOP_BLOCK : MIN_BLOCK;
+        return new JmhArguments(
+                fork.options(),
+                isWarmUpSet ? fork.warmup() : WARM_UP,
+                fork.minTimes()
+                        .atLeast(new IterationTimes(
+                                Duration.ZERO, benchmark.hasExplicitIterationTime() ? Duration.ZERO : minTime)),
+                true);
+    }
+
+    /** Returns the estimated duration of a block. */
+    static Duration blockTime(final PlannedRow row, final JmhArguments jmh, final ConfiguredTransport transport) {
+        return jmh.totalMeasurementTime()
+                .plus(jmh.warmup())
+                .plus(WindowOffsets.of(row, jmh).mean(row.rounds()))
+                .plus(BLOCK_OVERHEAD)
+                .plus(transport.managedProcess().isPresent() ? SERVER_START : Duration.ZERO);
+    }
 
     /** Returns the parameters that all its rows have. */
     Map<String, String> params(final ConfiguredTransport transport) {
         check(transport);
-        final Map<String, String> params = new HashMap<>(UNUSED_PARAMS);
+        final Map<String, String> params = new HashMap<>(Params.UNUSED_BY_REQUESTS);
         params.put(WorkloadLabel.REQUEST, label());
         return params;
     }
@@ -67,12 +105,10 @@ record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
         URL.rejectIf(
                 benchmark.selection(CommonOptions.SENDS.name()).isPresent(),
                 "cannot be combined with -p sends: requests are not batched");
+        URL.rejectIf(
+                benchmark.settings().jmh().contains("-prof"),
+                "cannot be combined with -prof: it would profile only Fizeau's client");
         if (transport.runningServer().isPresent()) {
-            URL.rejectIf(
-                    comparedOptions()
-                            .anyMatch(options -> HttpUrl.parse(options.getOrDefault(URL.name(), ""))
-                                    .isManaged()),
-                    "cannot compare a running server with one that Fizeau starts and pins: give a command to all, or to none");
             IMPAIR.rejectIf(
                     !request.impairments(benchmark).isEmpty()
                             || benchmark.linkUse().isRequired(),

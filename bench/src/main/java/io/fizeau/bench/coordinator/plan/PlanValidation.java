@@ -213,8 +213,16 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
         }
     }
 
-    /** Checks that a suite adds the same layers to the transport of every variant. */
+    /** Checks that all rows or none measure a server, and that a suite adds the same layers to the transport of every variant. */
     void checkScenarios(final List<PlannedRow> rows) {
+        rejectIf(
+                rows.stream()
+                                .map(row -> WorkloadLabel.isRequest(row.params()))
+                                .distinct()
+                                .count()
+                        > 1,
+                "url",
+                "a run with a URL measures only HTTP servers: measure the rest in another run");
         for (final SelectedBenchmark benchmark : benchmarks) {
             final Map<String, Set<String>> layersByVariant = new LinkedHashMap<>();
             for (final PlannedVariant variant : request.variants()) {
@@ -245,7 +253,7 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 "--server " + request.server().text()
                         + " cannot be combined with the options of the managed process of " + name
                         + ": a run cannot configure a server that it did not start");
-        if (transport.hasFixedRequest()) {
+        if (WorkloadLabel.isRequest(row.params())) {
             for (final Option<Integer> option : List.of(RequestOptions.CONNECTIONS, RequestOptions.STREAMS)) {
                 rejectIf(
                         transport.settings().isExplicit(option)
@@ -302,7 +310,7 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 "does not apply to suite " + suite.label()
                         + ", whose result does not depend on CPU time: select others with --suites");
         FLAMEGRAPH.rejectIf(
-                row.params().containsKey(WorkloadLabel.REQUEST),
+                WorkloadLabel.isRequest(row.params()),
                 "cannot be combined with --url: it would profile only Fizeau's client");
         final String subject = Suites.of(row.benchmark()).isPresent() ? "suite " + suite.label() : row.benchmark();
         FLAMEGRAPH.rejectIf(
@@ -320,9 +328,10 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 .sorted()
                 .toList();
         final Set<String> allIds = new LinkedHashSet<>();
-        for (final String benchmark :
-                rows.stream().map(PlannedRow::benchmark).distinct().toList()) {
-            final SuiteDescriptor suite = Suites.forPlanning(benchmark).descriptor();
+        for (final SuiteDescriptor suite : rows.stream()
+                .map(row -> Suites.forPlanning(row.benchmark()).descriptorOf(row.params()))
+                .distinct()
+                .toList()) {
             final List<String> ids = new ArrayList<>(suite.comparableMetrics());
             if (ids.contains(Metrics.P99.id())) {
                 sizeClasses.forEach(sizeClass -> ids.addAll(sizeClass.comparableMetrics()));

@@ -87,7 +87,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
     private ConfiguredTransport resolve(final String spec) {
         final ConfiguredTransport transport = registry.resolve(spec);
         final ServerLocation server = request.server();
-        if (transport.isClientOnly() && !transport.hasFixedRequest()) {
+        if (transport.transport().options().contains(SimpleTransportAdapter.ADDRESS)) {
             if (transport.settings().isExplicit(SimpleTransportAdapter.ADDRESS)) {
                 throw TransportException.badRequest(spec + ": name a running server with --server instead of address");
             }
@@ -198,8 +198,9 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
     /** Returns the parameters of each size distribution or trace, preceded by an empty map for the plain sizes. */
     private List<Map<String, String>> sizeParams(
             final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
-        if (transport.hasFixedRequest()) {
-            return List.of(new FixedRequestRows(request, benchmark).params(transport));
+        final Optional<FixedRequestRows> requests = FixedRequestRows.of(request, benchmark, transport);
+        if (requests.isPresent()) {
+            return List.of(requests.get().params(transport));
         }
         final List<Map<String, String>> params = new ArrayList<>();
         if (!benchmark.workload().hasTrace()) {
@@ -264,8 +265,10 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         if (needsNetwork && !guarantees.has(Guarantee.CROSSES_HOSTS)) {
             return skip(transport, "its messages never cross a network");
         }
+        final boolean sendsRequests =
+                FixedRequestRows.of(request, benchmark, transport).isPresent();
         final Predicate<Suite> suitsClient =
-                transport.hasFixedRequest() ? Suite::supportsFixedRequest : Suite::needsOnlyEcho;
+                sendsRequests ? suite -> suite.requestDescriptor().isPresent() : Suite::needsOnlyEcho;
         if (!suitsClient.test(benchmark.suite()) && transport.isClientOnly()) {
             return skip(
                     transport, "it is client-only, which suits only " + String.join(", ", Suites.labels(suitsClient)));
@@ -279,7 +282,8 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                 .or(() -> hasRandomLoss(benchmark)
                         ? benchmark.suite().unmetRequirementUnderLoss(transport).map(text -> text + " on a lossy link")
                         : Optional.empty());
-        return requirement.isEmpty()
+        return sendsRequests
+                || requirement.isEmpty()
                 || skip(
                         transport,
                         benchmark.suiteName() + " (" + benchmark.methodName() + ") needs " + requirement.get());
@@ -435,7 +439,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         if (request.workload().hasTrace()) {
             params.keySet().removeAll(List.of(Params.ARRIVALS, Params.SEED));
         }
-        final boolean isRequest = params.containsKey(WorkloadLabel.REQUEST);
+        final boolean isRequest = WorkloadLabel.isRequest(params);
         final StringBuilder label =
                 new StringBuilder(isRequest ? benchmark.suite().label() : benchmark.methodName());
         final Map<String, String> shown = new LinkedHashMap<>(params);

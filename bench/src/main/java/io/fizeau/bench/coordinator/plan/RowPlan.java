@@ -47,4 +47,9 @@ public interface RowPlan {
     default Optional<LinkKind> link() {
         return Optional.empty();
     }
+
+    /** Returns whether the rows send a fixed request to servers. A block of one warm client then takes the place of each fork. */
+    default boolean sendsRequests() {
+        return false;
+    }
 }

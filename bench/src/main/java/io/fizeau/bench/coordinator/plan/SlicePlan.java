@@ -46,7 +46,7 @@ public record SlicePlan(
             final List<List<PlannedRow>> scenarios,
             final Function<PlannedRow, JmhArguments> jmh,
             final Function<PlannedRow, Transports> registries) {
-        if (!request.isSliced()) {
+        if (!request.isSliced() || jmh.apply(scenarios.get(0).get(0)).isBlock()) {
             return NONE;
         }
         final Map<PlannedRow, Slicing> slicedRows = new HashMap<>();
@@ -54,11 +54,6 @@ public record SlicePlan(
         final Map<String, List<String>> suitesByStatus = new LinkedHashMap<>();
         for (final List<PlannedRow> rows : scenarios) {
             Optional<String> exclusionReason = Slicing.exclusionReason(request, rows.get(0), jmh.apply(rows.get(0)))
-                    .or(() -> Optional.of("a running server cannot be suspended")
-                            .filter(reason -> rows.stream()
-                                    .anyMatch(row -> transport(row, registries)
-                                            .flatMap(ConfiguredTransport::runningServer)
-                                            .isPresent())))
                     .or(() -> Optional.of("nothing to compare").filter(reason -> rows.size() == 1));
             if (exclusionReason.isEmpty()) {
                 rows.forEach(row -> exclusionReason(row, registries.apply(row))

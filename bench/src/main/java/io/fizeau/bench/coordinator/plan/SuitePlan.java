@@ -9,6 +9,7 @@ import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.run.DeclaredServerOptions;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.LinkKind;
 import java.util.Collections;
 import java.util.HashMap;
@@ -62,6 +63,11 @@ public record SuitePlan(
         return ForkSharing.forks(rows, this::jmh).stream()
                 .mapToInt(fork -> fork.get(0).rounds())
                 .sum();
+    }
+
+    @Override
+    public boolean sendsRequests() {
+        return WorkloadLabel.isRequest(rows.get(0).params());
     }
 
     /** Returns the transport of a row. */

@@ -28,6 +28,7 @@ import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,9 +60,6 @@ public final class SuitePlanner implements RowCatalog {
      * switches between slices. With a fixed warm-up, a fork waits about as long for the JIT compilers.
      */
     private static final Duration SLICED_WARM_UP_ESTIMATE = Duration.ofSeconds(3);
-
-    /** The additional time that C2 needs for the code of an HTTP client. */
-    private static final Duration HTTP_CLIENT_WARM_UP_ESTIMATE = Duration.ofSeconds(5);
 
     /** The time up to which a fork is extended to cover a whole trace. */
     private static final Duration MAX_DEFAULT_REPLAY_TIME = Duration.ofSeconds(30);
@@ -282,11 +280,12 @@ public final class SuitePlanner implements RowCatalog {
             for (final PlannedRow row : rows) {
                 if (row.benchmark().equals(benchmark.benchmark())) {
                     final IterationTimes times = benchmark.suite().linkTimes(row.params());
+                    final JmhArguments ofFork = jmh.withMinTimes(new IterationTimes(
+                            isWarmUpSet ? Duration.ZERO : times.warmUp(),
+                            isMeasurementSet ? Duration.ZERO : times.measurement()));
                     jmhByRow.put(
                             row,
-                            jmh.withMinTimes(new IterationTimes(
-                                    isWarmUpSet ? Duration.ZERO : times.warmUp(),
-                                    isMeasurementSet ? Duration.ZERO : times.measurement())));
+                            WorkloadLabel.isRequest(row.params()) ? FixedRequestRows.jmh(benchmark, ofFork) : ofFork);
                 }
             }
         }
@@ -384,14 +383,14 @@ public final class SuitePlanner implements RowCatalog {
             final Duration forkTime = slicing == null
                     ? iterationTime(row, jmh.apply(row)).plus(unslicedOverhead(row, jmh.apply(row)))
                     : slicedTime(slicing);
-            final boolean warmsUpHttpClient = !jmh.apply(row).warmUpLimit().isZero()
-                    && SlicePlan.transport(row, registry)
-                            .filter(ConfiguredTransport::hasFixedRequest)
-                            .isPresent();
             times.put(
                     row,
-                    forkTime.plus(FORK_OVERHEAD)
-                            .plus(warmsUpHttpClient ? HTTP_CLIENT_WARM_UP_ESTIMATE : Duration.ZERO));
+                    jmh.apply(row).isBlock()
+                            ? FixedRequestRows.blockTime(
+                                    row,
+                                    jmh.apply(row),
+                                    SlicePlan.transport(row, registry).orElseThrow())
+                            : forkTime.plus(FORK_OVERHEAD));
         }
         for (final List<PlannedRow> shared : ForkSharing.forks(rows, jmh)) {
             final Duration overhead = FORK_OVERHEAD.plus(unslicedOverhead(shared.get(0), jmh.apply(shared.get(0))));

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -47,7 +48,7 @@ public final class Redaction {
     private static final String LOCALHOST = "localhost";
 
     /** A word also starts after a percent-encoded character of a spec string. */
-    private static final String WORD_START = "(?:(?<![A-Za-z0-9_])|(?<=%[0-9A-F]{2}))";
+    private static final String WORD_START = "(?:(?<![A-Za-z0-9_])|(?<=%\\p{XDigit}{2}))";
 
     /**
      * The JSON fields whose values readers use as identifiers. Only paths are redacted in these fields, so that a host
@@ -128,6 +129,22 @@ public final class Redaction {
             }
         }
         return new Redaction(pathReplacements, nameReplacements);
+    }
+
+    /** Returns a copy that first replaces the given texts, even within words. */
+    Redaction withPhrases(final Map<String, String> substitutes) {
+        final Redaction copy = new Redaction(
+                pathReplacements, allReplacements.subList(pathReplacements.size(), allReplacements.size()));
+        copy.allReplacements.addAll(
+                0,
+                substitutes.entrySet().stream()
+                        .sorted(Comparator.comparingInt(
+                                phrase -> -phrase.getKey().length()))
+                        .map(phrase -> new Replacement(
+                                Pattern.compile(phrase.getKey(), Pattern.LITERAL),
+                                Matcher.quoteReplacement(phrase.getValue())))
+                        .toList());
+        return copy;
     }
 
     private static void addPathReplacement(

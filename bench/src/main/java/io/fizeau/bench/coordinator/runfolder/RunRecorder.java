@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
@@ -76,8 +77,8 @@ public final class RunRecorder implements RunWriter {
         this.metadata = metadata;
         this.descriptors = metadata.topology().equals(JarRows.TOPOLOGY)
                 ? List.of()
-                : Suites.descriptors(
-                        schedule.rows().stream().map(PlannedRow::benchmark).toList());
+                : Suites.descriptors(schedule.rows().stream()
+                        .collect(Collectors.toMap(PlannedRow::benchmark, PlannedRow::params, (first, other) -> first)));
         this.plannedRounds = schedule.rounds();
         omissions.forEach((spec, reason) -> skipped.add(new SkippedEntry(spec, reason)));
         metadata.hostManifests().stream()

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
@@ -9,12 +8,18 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.SpecPart;
+import io.fizeau.core.registry.TransportSpec;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** What {@code --redact} removes from a run folder. Stateless. */
@@ -33,7 +38,33 @@ public final class RunRedaction {
                 HostFiles.ofThisHost().readText("/proc/sys/kernel/hostname")));
         plan.experiment().get(HOSTS).forEach(host -> names.addAll(List.of(host.split("[=@]", -1))));
         plan.servers().forEach(server -> names.addAll(server.hostNames()));
-        return of(names, plan.server(), plan.host().serverManifest(), UserIdentity.read());
+        return of(names, plan.server(), plan.host().serverManifest(), UserIdentity.read())
+                .withPhrases(serverPhrases(plan.rows().transports().stream()
+                        .map(ConfiguredTransport::spec)
+                        .toList()));
+    }
+
+    /**
+     * Returns a substitute for each command and each query, as plain text and as a spec encodes it. They are numbered, because
+     * specs identify rows.
+     */
+    static Map<String, String> serverPhrases(final List<TransportSpec> specs) {
+        final Map<String, String> phrases = new LinkedHashMap<>();
+        for (final TransportSpec spec : specs) {
+            final Map<String, String> options = spec.transport().options();
+            final String number = Integer.toString(specs.indexOf(spec) + 1);
+            final String command = options.getOrDefault(ExperimentKeys.COMMAND.name(), "");
+            final String query =
+                    options.getOrDefault(ExperimentKeys.URL.name(), "").replaceFirst("[^?]*", "");
+            phrases.putIfAbsent(command, "<command" + number + '>');
+            // An error message quotes only the first line.
+            phrases.putIfAbsent(command.lines().findFirst().orElse(""), "<command" + number + '>');
+            phrases.putIfAbsent(query, query.replaceAll("([?&](?:[^=&]*=)?+)[^&]+", "$1<value" + number + '>'));
+        }
+        phrases.remove("");
+        Map.copyOf(phrases)
+                .forEach((text, substitute) -> phrases.put(SpecPart.encode(text), SpecPart.encode(substitute)));
+        return phrases;
     }
 
     /**
@@ -88,7 +119,7 @@ public final class RunRedaction {
         final List<String> arguments = new ArrayList<>();
         String previous = "";
         for (final String argument : commandLine) {
-            final boolean isHeader = previous.equals(HEADER.option()) || argument.startsWith(HEADER.option() + '=');
+            final boolean isHeader = previous.matches("--header|-H") || argument.matches("(?s)(--header=|-H).*");
             arguments.add(
                     isHeader
                             ? argument.replaceFirst(":.*", ": <value>")

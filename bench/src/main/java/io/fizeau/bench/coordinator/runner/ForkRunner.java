@@ -37,8 +37,8 @@ import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.run.WorkloadLabel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -96,6 +96,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private final RunFolder folder;
     private final RunLink link;
     private final ForkLaunch launch;
+    private final WarmClients clients;
     private final ForkNotes notes = new ForkNotes();
     private final Map<PlannedRow, Path> classLogDirectories = new HashMap<>();
     private final Map<PlannedRow, Map<String, String>> libraryNotes = new HashMap<>();
@@ -107,12 +108,15 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
      * @param jmhByRow returns the JMH options of a row's forks.
      * @param folder receives logs and histograms.
      * @param link the link that the forks use; the caller keeps ownership.
+     * @param clients measure the rows with a fixed request; all variants share them, and the caller keeps ownership.
      */
     public ForkRunner(
             final Function<PlannedRow, JmhArguments> jmhByRow,
             final RunFolder folder,
             final RunLink link,
-            final ForkLaunch launch) {
+            final ForkLaunch launch,
+            final WarmClients clients) {
+        this.clients = clients;
         this.jmhByRow = jmhByRow;
         this.folder = folder;
         this.link = link;
@@ -190,6 +194,10 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         } catch (final RuntimeException e) {
             return outcomeFactory(row, notes.file())
                     .create(null, RunningFork.reason(e), startedAt)
+                    .withNotes(link.afterFork());
+        }
+        if (WorkloadLabel.isRequest(row.params())) {
+            return clients.run(row, options, launch, folder, timeout, outcomeFactory(row, notes.file()))
                     .withNotes(link.afterFork());
         }
         final RunningFork fork = new RunningFork(
@@ -305,14 +313,13 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         if (TransportSuites.isStream(suite) && row.params().containsKey(Params.IMPAIR)) {
             options.operationsPerInvocation(1);
         }
-        launch.pluginTransport(row).filter(ConfiguredTransport::hasFixedRequest).ifPresent(transport -> {
-            if (transport.runningServer().isPresent()) {
-                options.jvmArgsPrepend(BenchmarkJvm.COMPILE_CLIENT_EARLY.toArray(String[]::new));
-            }
+        if (WorkloadLabel.isRequest(row.params())) {
+            options.jvmArgsPrepend(BenchmarkJvm.STABLE_CLIENT_CODE.toArray(String[]::new));
             if (suite.equals(TransportSuites.ONE_WAY)) {
-                options.operationsPerInvocation(RequestTrial.window(transport));
+                options.operationsPerInvocation(
+                        RequestTrial.window(launch.pluginTransport(row).orElseThrow()));
             }
-        });
+        }
         return options;
     }
 

@@ -129,6 +129,9 @@ public final class SuiteSource implements BenchmarkSource {
 
     @Override
     public Duration checkTime() {
+        if (!ServerSpecs.httpOptions(experiment()).isEmpty()) {
+            return ClientWarmUp.TIME_ESTIMATE;
+        }
         if (experiment().get(ExperimentKeys.SKIP_TCK)) {
             return Duration.ZERO;
         }
@@ -167,7 +170,7 @@ public final class SuiteSource implements BenchmarkSource {
         }
         for (final ConfiguredTransport transport : plan.rows().transports()) {
             KeyProvisioner.prepare(transport, context.out());
-            if (transport.hasFixedRequest()) {
+            if (plan.rows().sendsRequests()) {
                 try (WorkloadFiles files = new WorkloadFiles()) {
                     files.addSecrets(
                             RequestHeaders.valuesByKey(plan.experiment().get(HEADER)));

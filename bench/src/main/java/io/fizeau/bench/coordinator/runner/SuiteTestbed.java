@@ -56,6 +56,7 @@ final class SuiteTestbed implements Testbed {
     private final RunContext context;
     private final LinkRequirements linkRequirements;
     private final RunLink link;
+    private final WarmClients clients;
     private final WorkloadFiles workloadFiles = new WorkloadFiles();
     private final Map<String, ForkRunner> runners = new HashMap<>();
     private Optional<CdsArchive> cdsArchive = Optional.empty(); // written by collectMetadata
@@ -84,6 +85,7 @@ final class SuiteTestbed implements Testbed {
             workloadFiles.close();
             throw e;
         }
+        this.clients = new WarmClients(workloadFiles.secretsFile());
     }
 
     private RunLink unimpairedLink() {
@@ -158,7 +160,9 @@ final class SuiteTestbed implements Testbed {
 
     /** Returns whether all variants can use an archive, because they must start under the same conditions. */
     private boolean prepare(final CdsArchive archive, final ProgressListener progress) {
-        if ((plan.isSweep() || plan.schedule().forkCount() >= MIN_FORKS_FOR_CDS) && !archive.isCurrent()) {
+        if (!rows.sendsRequests()
+                && (plan.isSweep() || plan.schedule().forkCount() >= MIN_FORKS_FOR_CDS)
+                && !archive.isCurrent()) {
             progress.onStep("creating the CDS archive, once per build");
             archive.create();
         }
@@ -183,7 +187,7 @@ final class SuiteTestbed implements Testbed {
             final RunFolder folder, final PlannedRow row, final Duration time, final int index, final int round) {
         final List<String> arguments = new ArrayList<>(plan.experiment().jmh());
         arguments.addAll(List.of("-i", "1", "-r", time.toMillis() + "ms"));
-        final JmhArguments jmh = JmhArguments.parse(arguments);
+        final JmhArguments jmh = JmhArguments.parse(arguments).withBlocks(rows.sendsRequests());
         try (ForkRunner runner = newRunner(row.variant(), any -> jmh, folder)) {
             return runner.run(row, index, round);
         }
@@ -192,7 +196,7 @@ final class SuiteTestbed implements Testbed {
     private ForkRunner newRunner(
             final String variant, final Function<PlannedRow, JmhArguments> jmh, final RunFolder folder) {
         final ForkRunner runner =
-                new ForkRunner(jmh, folder, link, deployment(variant).launch().with(workloadFiles));
+                new ForkRunner(jmh, folder, link, deployment(variant).launch().with(workloadFiles), clients);
         cdsArchive.ifPresent(runner::use);
         return runner;
     }
@@ -204,7 +208,8 @@ final class SuiteTestbed implements Testbed {
     @Override
     public void close() {
         try (workloadFiles;
-                link) {
+                link;
+                clients) {
             runners.values().forEach(ForkRunner::close);
         }
     }

@@ -43,9 +43,14 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
      */
     static boolean isRequired(
             final ConfiguredTransport transport, final Set<String> pluginNames, final boolean hasOtherLibraries) {
-        return !transport.hasFixedRequest()
+        return appliesTo(transport)
                 && (hasOtherLibraries
                         || TransportEntries.usesPlugin(ConfiguredCluster.transportOf(transport), pluginNames));
+    }
+
+    /** Returns whether a transport can carry the TCK's messages. */
+    public static boolean appliesTo(final ConfiguredTransport transport) {
+        return !transport.hasFixedRequest();
     }
 
     /** Returns the TCK result of a transport. Runs the TCK unless the result is cached. */

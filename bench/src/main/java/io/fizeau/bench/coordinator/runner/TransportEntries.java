@@ -37,7 +37,7 @@ final class TransportEntries {
         registry.baselineOf(transport)
                 .ifPresent(baseline -> fields.put("baseSpec", baseline.spec().text()));
         fields.put("serverOptions", ServerSpecs.optionNames(transport.transport()));
-        if (transport.hasFixedRequest()) {
+        if (transport.transport().options().contains(HttpClientOptions.URL)) {
             fields.put("titleOption", HttpClientOptions.URL.name());
         }
         return JSON.convertValue(fields, MeasuredTransportEntry.class);

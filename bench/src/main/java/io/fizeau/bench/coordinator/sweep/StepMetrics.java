@@ -23,7 +23,7 @@ import org.openjdk.jmh.results.RunResult;
  * @param reordered the number of out-of-order responses.
  * @param standingQueueFraction the longest queue that cannot drop and did not drain, as a fraction of the measurement
  *     time; 0 if the benchmark reports none.
- * @param overflowFraction the {@link Metrics#OVERFLOW}.
+ * @param overflowFraction the {@link Metrics#OVERFLOW}, or the {@link Metrics#UNANSWERED} requests.
  */
 record StepMetrics(
         double achievedPerSecond,
@@ -50,7 +50,7 @@ record StepMetrics(
                 count(result, "duplicated"),
                 count(result, "reordered"),
                 Math.max(score(result, Metrics.STANDING_QUEUE.id()), score(result, Metrics.BLOCKING_QUEUE.id())),
-                score(result, Metrics.OVERFLOW.id()));
+                score(result, Metrics.OVERFLOW.id()) + score(result, Metrics.UNANSWERED.id()));
     }
 
     /** Returns the rate of the messages that were scheduled during a step: those sent in time, plus the backlog. */

@@ -1,5 +1,6 @@
 package io.fizeau.bench.fork.load;
 
+import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.message.BenchmarkFrame;
@@ -13,10 +14,11 @@ import org.openjdk.jmh.annotations.CompilerControl;
 public final class WindowedLoop extends LoadConnection {
     private final RequestWriter requests;
     private final int window;
-    private final LatencyRecorder flightTimes = LatencyRecorder.withoutEpisodes();
-    private long sentCount; // written by the polling thread, as are the next two
+    private final LatencyRecorder latencies = LatencyRecorder.withEpisodes();
+    private long sentCount; // written by the polling thread, as are the next three
     private long receivedCount;
     private long awaitedCount;
+    private long firstRecordedSequence;
 
     /** Connects, and blocks until the connection is open. */
     public WindowedLoop(final ClientContext context, final int window) {
@@ -52,9 +54,15 @@ public final class WindowedLoop extends LoadConnection {
         return receivedCount;
     }
 
-    /** Returns the recorder of the time from each send to its response. The caller drains or resets it. */
-    public LatencyRecorder flightTimes() {
-        return flightTimes;
+    /** Discards the latencies so far, and those of the requests in flight, among which slow ones are overrepresented. */
+    public void startRecording() {
+        latencies.reset();
+        firstRecordedSequence = sentCount;
+    }
+
+    /** Returns the recorded times from each send to its response, and discards them. */
+    public LatencyDistribution drainLatencies() {
+        return latencies.drain();
     }
 
     /** Blocks for one request, which is not counted. */
@@ -65,7 +73,9 @@ public final class WindowedLoop extends LoadConnection {
     @Override
     protected Delivery onResponse(final DirectBuffer buffer, final int offset, final int length) {
         receivedCount++;
-        flightTimes.record(System.nanoTime() - BenchmarkFrame.intendedNs(buffer, offset));
+        if (BenchmarkFrame.sequence(buffer, offset) >= firstRecordedSequence) {
+            latencies.recordConcurrent(BenchmarkFrame.intendedNs(buffer, offset), System.nanoTime());
+        }
         return Delivery.CONSUMED;
     }
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
+import java.nio.file.Path;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -71,5 +74,17 @@ class CpuPlacementTest {
     void shouldReportPinningFailure() {
         assertThat(CpuAffinity.set(CpuSet.of(1023))).isNotEmpty();
         assertThat(CpuAffinity.set(CpuSet.of(2_000))).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, none, 900", "900-902, none, 900-902", "900-903, 901, '900,902-903'"})
+    void shouldKeepACoreFromAnUnpinnedServerFromFourCoresOn(
+            String allowed, String client, String server, @TempDir Path root) {
+        CpuTopology topology = new CpuTopology(new HostFiles(root));
+        CpuPlacement placement = CpuPlacement.besideUnpinnedServer("auto", CpuSet.parse(allowed), topology);
+
+        assertThat(CpuPlacement.text(placement.client())).isEqualTo(client);
+        assertThat(placement.unpinnedServerCpus(CpuSet.parse(allowed), topology))
+                .hasToString(server);
     }
 }

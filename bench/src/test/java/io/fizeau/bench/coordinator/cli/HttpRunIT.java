@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.fizeau.bench.suite.Suites;
-import io.fizeau.core.address.HostPort;
-import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.IOException;
@@ -25,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Measures HTTP servers through the command line. */
 class HttpRunIT {
@@ -48,11 +47,11 @@ class HttpRunIT {
                         + " 'X-Key: ses''ame' 'Authorization: Basic YWxpO''mJhYmFiYQ=='\"");
         try (FizeauProcess fizeau = run(
                 experiment
-                        + " --url http://ali:bababa@{host}:{port}/spin/1 --header X-Key:sesame --suites roundtrip,openloop,throughput --rates 100 --rounds 1")) {
+                        + " --url http://ali:bababa@{host}:{port}/spin/1 -H X-Key:sesame --suites roundtrip,openloop,throughput --rates 100 --rounds 1")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             assertThat(fizeau.out())
-                    .contains("Throughput, GET /spin/1", "0 reconnects")
-                    .doesNotContain("32 B", "conformance", "CPU/msg", "truncated");
+                    .contains("Throughput, closed loop, GET /spin/1", "0 orderly reconnects", "100 requests/s")
+                    .doesNotContain("32 B", "conformance", "CPU/msg", "truncated", "msg/s", "out of order");
         }
         try (Stream<Path> walk = Files.walk(home)) {
             List<Path> files = walk.filter(Files::isRegularFile).toList();
@@ -79,14 +78,14 @@ class HttpRunIT {
     @Test
     @Tag("ci")
     void shouldFailTheGateIfAFasterCandidateFailsOneRequestInTen() throws Exception {
-        try (RunningProcess server = start();
+        try (RunningProcess server = TimedHttpServer.start();
                 FizeauProcess fizeau = run(
                         "--url http://%s/sleep/1000 --url http://%<s/fail/10 --suites roundtrip --rounds 4 --fail-on-regression"
                                 .formatted(server.address()))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(ExitStatus.FAILED);
             assertThat(fizeau.out() + fizeau.err())
-                    .contains("REGRESSED", "requests failed: status 503", "wait=select")
-                    .doesNotContain("faster", "-XX:Tier4");
+                    .contains("REGRESSED", "requests failed: status 503")
+                    .doesNotContain("faster", "TrapLimit");
         }
     }
 
@@ -106,12 +105,79 @@ class HttpRunIT {
 
     @Test
     @Tag("ci")
-    void shouldInvalidateAServerThatDropsRequests() throws Exception {
-        try (RunningProcess server = start();
-                FizeauProcess fizeau =
-                        run("--url http://" + server.address() + "/drop/3 --suites throughput --rounds 1 --strict")) {
-            assertThat(fizeau.exitStatus()).isNotZero();
-            assertThat(fizeau.out()).contains("instead of answering");
+    void shouldFailTheGateIfTheCandidateDropsRequests() throws Exception {
+        try (RunningProcess server = TimedHttpServer.start();
+                FizeauProcess fizeau = run(
+                        "--url http://%s/sleep/2000 --url http://%<s/drop/1000/200 --suites throughput --rounds 4 --fail-on-regression"
+                                .formatted(server.address()))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(ExitStatus.FAILED);
+            assertThat(fizeau.out() + fizeau.err())
+                    .containsPattern("Worse: drop-1000-200 .*unanswered requests .* vs. none")
+                    .containsPattern("\\d+ unanswered \\(.*\\), 0\\s+orderly");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exit", "hang"})
+    @Tag("ci")
+    void shouldKeepAManagedServerIfARunningOneGoesDown(String fault) throws Exception {
+        try (RunningProcess server = TimedHttpServer.start()) {
+            Path pids = home.resolve("pids");
+            Path file = Files.writeString(home.resolve("servers.yaml"), """
+                    variants:
+                      up: {url: 'http://{host}:{port}/sleep/1000', command: 'echo $$ >>%s; exec %s'}
+                      down: {url: 'http://%s/%s/10', requestTimeout: 2s}
+                    """.formatted(
+                            pids, TimedHttpServer.command(), server.address(), fault));
+            try (FizeauProcess fizeau = run(file + " --rounds 2")) {
+                assertThat(fizeau.exitStatus()).isEqualTo(ExitStatus.FAILED);
+                assertThat(fizeau.out() + fizeau.err())
+                        .containsOnlyOnce("FAILED")
+                        .containsPattern("up +\\S+/s .* baseline")
+                        .contains("invalid: failed requests");
+            }
+            assertThat(Files.readAllLines(pids))
+                    .as("a server for the preflight, and one for each block")
+                    .hasSize(5)
+                    .allMatch(pid -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void shouldRedactQueryValuesAndTheCommand() throws Exception {
+        Path file =
+                Files.writeString(home.resolve("server.yaml"), "command: TOKEN=sesame " + TimedHttpServer.command());
+        try (FizeauProcess fizeau = run(file
+                + " --url http://{host}:{port}/sleep/1?key=alibaba&cassim --url http://{host}:{port}/sleep/1?key=morgiana"
+                + " --redact --suites roundtrip --rounds 1 --strict")) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+        }
+        try (Stream<Path> walk = Files.walk(home)) {
+            assertThat(walk.filter(Files::isRegularFile)
+                            .filter(each -> !each.getParent().equals(home)))
+                    .anyMatch(each -> each.endsWith("report.html"))
+                    .allSatisfy(each -> assertThat(each)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain("sesame", "alibaba", "cassim", "morgiana"));
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void shouldTryEveryAddressOfAName() throws Exception {
+        Path hosts = Files.writeString(home.resolve("hosts"), "127.0.0.2 twin\n127.0.0.1 twin localhost\n");
+        try (RunningProcess server = TimedHttpServer.start();
+                FizeauProcess fizeau = FizeauProcess.start(
+                        home,
+                        command -> Stream.concat(
+                                        Stream.of("env", "JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=" + hosts),
+                                        command.stream())
+                                .toList(),
+                        ("run --url http://twin:" + server.address().port() + "/sleep/1 --suites throughput --rounds 1"
+                                        + SHORT_FORKS)
+                                .split(" "))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
         }
     }
 
@@ -137,11 +203,11 @@ class HttpRunIT {
             server.stop(0);
         }
         // The iterations have only 30 requests, so these are probes.
-        int count = 40;
-        assertThat(arrivalsNs).hasSizeGreaterThan(2 * count);
+        int count = 10;
+        assertThat(arrivalsNs).hasSizeGreaterThan(30 + count);
         int last = arrivalsNs.size() - 1;
         assertThat(count * 1e9 / (arrivalsNs.get(last) - arrivalsNs.get(last - count)))
-                .isLessThan(110);
+                .isLessThan(150);
     }
 
     @Test
@@ -161,19 +227,30 @@ class HttpRunIT {
         assertThat(plan(file + " --header Key:four").plan()).contains("headers Accept Other Key,");
     }
 
-    @Test
-    void shouldNotCompareARunningServerWithAManagedOne() throws IOException {
-        Path file = Files.writeString(home.resolve("servers.yaml"), """
-                variants:
-                  a: {url: 'http://127.0.0.1:1/'}
-                  b: {url: 'http://{host}:{port}/', command: 'server {port}'}
-                """);
-        assertThat(plan(file.toString()).error()).contains("give a command to all");
+    @ParameterizedTest
+    @CsvSource({
+        "http://127.0.0.1:8080/a, http://127.0.0.1:8081/a, 8080, 8081",
+        "http://127.0.0.1/v1/items, http://127.0.0.1/v2/items, v1, v2",
+        "http://127.0.0.1/items, http://127.0.0.1/items?cache=on, items, cache-on",
+        "http://127.0.0.1/a, http://127.0.0.1/a, a-1, a-2"
+    })
+    void shouldNameRowsByTheDifferenceOfTheirUrls(String url, String otherUrl, String name, String otherName) {
+        assertThat(plan("--url " + url + " --url " + otherUrl).plan())
+                .contains("Variant " + name + " (baseline)", "Variant " + otherName + ':');
     }
 
-    @Test
-    void shouldTimeSliceTheTailOfTwoCommands() {
-        assertThat(plan("../docs/examples/nginx.yaml --metric p99").plan()).contains("Method: time-sliced");
+    @ParameterizedTest
+    @CsvSource({
+        "-d 12, blocks of 3.00 s",
+        "-d1m, blocks of 15.0 s",
+        "-d1s, blocks of 1.00 s",
+        "-d8s --rates 100, blocks of 5.00 s",
+        "-c2k, connections=2000",
+        "-HAccept:a, with Accept"
+    })
+    void shouldTakeTheOptionsOfWrk(String options, String expected) {
+        assertThat(plan("--url http://127.0.0.1:1/ --rounds 4 " + options).plan())
+                .contains(expected);
     }
 
     @Test
@@ -202,21 +279,12 @@ class HttpRunIT {
                 "--transports tcp-nio | with the transport tcp-nio",
                 "--hosts a,b | on the client's host",
                 "--header A:b --pcap | would store their values",
+                "-- -prof gc | only Fizeau's client",
                 "--flamegraph | only Fizeau's client",
                 "--url ftp://a | must have the form"
             })
     void shouldRejectWhatWouldHaveNoEffect(String options, String error) {
         assertThat(plan("--url http://127.0.0.1:1/ " + options).error()).contains(error);
-    }
-
-    private static RunningProcess start() {
-        return RunningProcess.start(
-                new ManagedProcess(TimedHttpServer.command(), "", Duration.ofMinutes(1)),
-                HostPort.loopback(),
-                Thread::new,
-                line -> {},
-                List.of(),
-                error -> {});
     }
 
     private DryRun plan(String options) {

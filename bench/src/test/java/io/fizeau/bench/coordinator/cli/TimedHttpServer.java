@@ -1,24 +1,44 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.process.ManagedProcess;
+import io.fizeau.core.process.RunningProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
-/** An HTTP/1.1 server with a known service time. The path {@code /spin/US} takes one CPU, {@code /sleep/US} takes none, and {@code /fail/N} fails every Nth request.
- * {@code /shed/US} spins too, but fails if its queue is full. {@code /drop/N} closes a connection at its Nth request. */
+/**
+ * An HTTP/1.1 server with a known service time. The path selects its behaviour:
+ *
+ * <ul>
+ *   <li>{@code /work/US} takes that CPU time; {@code /spin/US} is busy under a global lock; {@code /sleep/US} takes no CPU.
+ *   <li>{@code /shed/US} spins too, but fails if its queue is full. {@code /busy/US} works, and starts a busy thread for each CPU.
+ *   <li>{@code /hold/US/PER_MILLE/HELD_US} sleeps, and holds some responses while it has several connections.
+ *   <li>{@code /drop/US/PER_MILLE} sleeps, and closes a reused connection instead of sending some responses.
+ *   <li>{@code /pause/MS/PERIOD_MS} does not respond at the start of each period.
+ *   <li>{@code /fail/N} fails every Nth request. From its Nth request on, {@code /exit/N} has exited and {@code /hang/N} does not respond.
+ * </ul>
+ */
 public final class TimedHttpServer {
     private static final int MAX_QUEUE = 64;
     private static final AtomicLong COUNT = new AtomicLong();
+    private static final AtomicInteger CONNECTIONS = new AtomicInteger();
+    private static final Random RANDOM = new Random(1);
     private static final ReentrantLock CPU = new ReentrantLock(true);
 
     private TimedHttpServer() {}
@@ -34,6 +54,17 @@ public final class TimedHttpServer {
                         .getPath() + ' ' + TimedHttpServer.class.getName() + " {host} {port}";
     }
 
+    /** Starts a server on an ephemeral port. The caller closes it. */
+    public static RunningProcess start() {
+        return RunningProcess.start(
+                new ManagedProcess(command(), "", Duration.ofMinutes(1)),
+                HostPort.loopback(),
+                Thread::new,
+                line -> {},
+                List.of(),
+                error -> {});
+    }
+
     /** Serves at a host and a port. A third argument is a line without which a request gets 401; headers are then logged. */
     public static void main(String[] args) throws IOException {
         try (ServerSocket server = new ServerSocket(Integer.parseInt(args[1]), 1024, InetAddress.getByName(args[0]))) {
@@ -45,47 +76,93 @@ public final class TimedHttpServer {
     }
 
     private static void serve(Socket socket, List<String> requiredLines) {
+        CONNECTIONS.incrementAndGet();
         try (socket) {
             BufferedReader in =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
             int count = 0;
             for (String first = in.readLine(); first != null; first = in.readLine()) {
-                String[] path = first.split(" ", -1)[1].split("/", -1);
+                String[] path = first.split(" ", -1)[1].split("[/?]", -1);
                 List<String> headers =
                         in.lines().takeWhile(line -> !line.isEmpty()).toList();
                 if (!requiredLines.isEmpty()) {
                     System.out.println(headers);
                 }
-                if (path[1].equals("drop") && ++count == Long.parseLong(path[2])) {
+                if (path[1].equals("drop") && ++count > 1 && isDrawn(path[3])) {
                     return;
                 }
-                int status = headers.containsAll(requiredLines) ? process(path[1], Long.parseLong(path[2])) : 401;
+                int status = headers.containsAll(requiredLines) ? process(path) : 401;
                 socket.getOutputStream()
                         .write(("HTTP/1.1 " + status + " Done\r\nContent-Length: 2\r\n\r\nok")
                                 .getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException | UncheckedIOException expected) {
             // The client has ended.
+        } finally {
+            CONNECTIONS.decrementAndGet();
         }
     }
 
-    private static int process(String action, long number) {
-        if (action.equals("shed") && CPU.getQueueLength() >= MAX_QUEUE) {
-            return 503;
-        }
-        if (action.equals("sleep")) {
-            LockSupport.parkNanos(1000 * number);
-        } else if (action.equals("spin") || action.equals("shed")) {
-            CPU.lock();
-            try {
-                long endNs = System.nanoTime() + 1000 * number;
-                while (System.nanoTime() - endNs < 0) {
-                    Thread.onSpinWait();
+    private static boolean isDrawn(String perMille) {
+        return RANDOM.nextInt(1000) < Integer.parseInt(perMille);
+    }
+
+    private static int process(String[] path) {
+        long number = Long.parseLong(path[2]);
+        switch (path[1]) {
+            case "spin", "shed" -> {
+                if (path[1].equals("shed") && CPU.getQueueLength() >= MAX_QUEUE) {
+                    return 503;
                 }
-            } finally {
-                CPU.unlock();
+                spinUnderLock(number);
             }
+            case "work" -> work(number);
+            case "busy" -> {
+                for (long i = COUNT.getAndSet(Integer.MAX_VALUE);
+                        i < Runtime.getRuntime().availableProcessors();
+                        i++) {
+                    new Thread(() -> work(Integer.MAX_VALUE)).start();
+                }
+                work(number);
+            }
+            case "hold" -> sleep(CONNECTIONS.get() > 3 && isDrawn(path[3]) ? Long.parseLong(path[4]) : number);
+            case "pause" -> sleep(1000 * (number - System.currentTimeMillis() % Long.parseLong(path[3])));
+            case "exit", "hang" -> {
+                boolean isDown = COUNT.incrementAndGet() >= number;
+                if (isDown && path[1].equals("exit")) {
+                    Runtime.getRuntime().halt(3);
+                }
+                sleep(isDown ? Integer.MAX_VALUE : 1000);
+            }
+            case "fail" -> {
+                return COUNT.incrementAndGet() % number == 0 ? 503 : 200;
+            }
+            default -> sleep(number);
         }
-        return action.equals("fail") && COUNT.incrementAndGet() % number == 0 ? 503 : 200;
+        return 200;
+    }
+
+    private static void sleep(long us) {
+        LockSupport.parkNanos(1000 * us);
+    }
+
+    private static void work(long us) {
+        spin(us, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+    }
+
+    private static void spinUnderLock(long us) {
+        CPU.lock();
+        try {
+            spin(us, System::nanoTime);
+        } finally {
+            CPU.unlock();
+        }
+    }
+
+    private static void spin(long us, LongSupplier clock) {
+        long endNs = clock.getAsLong() + 1000 * us;
+        while (clock.getAsLong() - endNs < 0) {
+            Thread.onSpinWait();
+        }
     }
 }

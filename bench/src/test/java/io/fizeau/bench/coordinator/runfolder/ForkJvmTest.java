@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ForkJvmTest {
     @Test
     void shouldDeclareTheArgumentsThatTheHarnessDidNotAdd() {
-        List<String> arguments = new ArrayList<>(BenchmarkJvm.COMPILE_CLIENT_EARLY);
+        List<String> arguments = new ArrayList<>(BenchmarkJvm.STABLE_CLIENT_CODE);
         arguments.addAll(BenchmarkJvm.override(BenchmarkJvm.flags(), List.of("-XX:+UseZGC", "-Da=b")));
         arguments.add("-Dfizeau.link=link");
         Map<String, String> metadata = new HashMap<>();

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,7 +44,8 @@ class ForkRunnerIT {
                 DeclaredServerOptions.NONE);
         ForkLaunch build =
                 new ForkLaunch("", List.of("-Xlog:class+load"), JAR.toString(), "", BenchmarkEntries.installed());
-        try (ForkRunner runner = new ForkRunner(any -> jmh, folder, UnimpairedRunLink.LOOPBACK, build)) {
+        try (WarmClients clients = new WarmClients(Optional.empty());
+                ForkRunner runner = new ForkRunner(any -> jmh, folder, UnimpairedRunLink.LOOPBACK, build, clients)) {
             CdsArchive archive = new CdsArchive(directory.resolve("cache/classes.jsa"), JAR.toString());
             assertThat(archive.isCurrent()).isFalse();
             archive.create();

@@ -1,9 +1,13 @@
 package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.bench.coordinator.cli.TimedHttpServer;
+import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.function.Executable;
 @Tag("http")
 class HttpServerIT extends DifferentialCases {
     private static final int ROUNDS = 3;
+    private static final int CONNECTIONS = 10;
     private static final Path EXAMPLES = Path.of("../docs/examples").toAbsolutePath();
 
     @Override
@@ -42,6 +47,8 @@ class HttpServerIT extends DifferentialCases {
                 () -> checkCapacity("shed", 2_000, 8),
                 "example",
                 this::checkExample,
+                "background-work",
+                this::checkBackgroundWork,
                 "fastest",
                 () -> checkAgainstWrk(500));
     }
@@ -54,19 +61,89 @@ class HttpServerIT extends DifferentialCases {
     @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
         long serviceUs = Math.round(logUniform(random, 500, 5_000));
-        switch (number % 4) {
+        switch (number % 8) {
             case 1 -> checkAgainstWrk(serviceUs);
             case 2 -> checkCapacity("spin", serviceUs, logUniform(random, 0.1, 20));
             case 3 -> checkLittlesLaw(40 * serviceUs, random.nextInt(2, 65));
-            default -> checkLink(serviceUs, random.nextInt(10, 51));
+            case 4 -> checkLink(serviceUs, random.nextInt(10, 51));
+            case 5 -> checkLock(random.nextInt(1_000, 3_001));
+            case 6 -> checkHeldResponses(4 * serviceUs, random.nextInt(30, 101), logUniform(random, 3, 10));
+            case 7 ->
+                checkGateFails(
+                        "/sleep/" + 4 * serviceUs,
+                        "/drop/" + 4 * serviceUs + '/' + random.nextInt(10, 19),
+                        "unanswered");
+            default -> checkManagedAgainstWrk("/work/" + serviceUs, "throughput", 0.1);
         }
     }
 
     private void checkAgainstWrk(long serviceUs) throws Exception {
-        try (RunningProcess server = start(new ManagedProcess(TimedHttpServer.command(), "", Duration.ofMinutes(1)))) {
+        try (RunningProcess server = TimedHttpServer.start()) {
             String url = "http://" + server.address() + "/spin/" + serviceUs;
             assertBetween(medianRatio(url, 1, "roundtrip", "p50"), 0.95, 1.05);
             assertBetween(medianRatio(url, 1, "throughput", "throughput"), 0.95, 1.05);
+        }
+    }
+
+    private void checkLock(int workUs) throws Exception {
+        assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "a lock costs nothing on one CPU");
+        checkGateFails("/work/" + workUs, "/spin/" + workUs, "throughput");
+    }
+
+    private void checkHeldResponses(long sleepUs, int perMille, double factor) throws Exception {
+        String held;
+        try (RunningProcess server = TimedHttpServer.start()) {
+            String origin = "http://" + server.address();
+            held = "/hold/%s/%s/%s"
+                    .formatted(
+                            sleepUs,
+                            perMille,
+                            Math.round(factor * wrk(origin + "/sleep/" + sleepUs, CONNECTIONS, "p99") / 1e3));
+            assertBetween(medianRatio(origin + held, CONNECTIONS, "throughput", "p99"), 0.8, 1.2);
+        }
+        checkManagedAgainstWrk(held, "p99", 0.2);
+        checkGateFails("/sleep/" + sleepUs, held, "p99");
+    }
+
+    private void checkManagedAgainstWrk(String path, String metric, double tolerance) throws Exception {
+        double value = fizeau("run %s%s --suites throughput", managed(), path).value(metric);
+        try (RunningProcess server = TimedHttpServer.start()) {
+            wrk("http://" + server.address() + path, CONNECTIONS, metric); // warms up
+            // From four cores on, Fizeau's client keeps one.
+            int cores = CpuTopology.ofThisHost().coreCount(CpuAffinity.allowed());
+            double share = cores >= 4 && metric.equals("throughput") ? 1 - 1.0 / cores : 1;
+            assertBetween(
+                    value / wrk("http://" + server.address() + path, CONNECTIONS, metric),
+                    share - tolerance,
+                    1 + tolerance);
+        }
+    }
+
+    /** The candidate's busy threads must slow down only the candidate. */
+    private void checkBackgroundWork() throws Exception {
+        double alone = fizeau("run %s/work/2000 --suites throughput", managed()).value("throughput");
+        Matcher rate = Pattern.compile("\n +work +(\\S+)/s ")
+                .matcher(checkGateFails("/work/2000", "/busy/2000", "process CPU"));
+        assertThat(rate.find()).isTrue();
+        assertBetween(Arrivals.parseRate(rate.group(1)) / alone, 0.9, 1.1);
+    }
+
+    /** Compares two managed servers with default settings, and returns the output. */
+    private String checkGateFails(String baselinePath, String candidatePath, String metricLabel) throws Exception {
+        String output = runFailingGate(managed() + baselinePath + " --url http://{host}:{port}" + candidatePath);
+        assertThat(output).containsPattern("Worse: .*\\): " + metricLabel);
+        return output;
+    }
+
+    private String runFailingGate(String arguments) throws Exception {
+        Path directory = Files.createTempDirectory(home, "gate");
+        Files.createSymbolicLink(
+                directory.resolve("transports"), Path.of("../transports").toAbsolutePath());
+        try (FizeauProcess fizeau = FizeauProcess.start(
+                directory, FizeauProcess::withDefaultJit, ("run " + arguments + " --fail-on-regression").split(" "))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(ExitStatus.FAILED);
+            System.out.print(fizeau.out());
+            return fizeau.out() + fizeau.err();
         }
     }
 
@@ -89,20 +166,9 @@ class HttpServerIT extends DifferentialCases {
     }
 
     private void checkExample() throws Exception {
-        Files.createSymbolicLink(
-                home.resolve("transports"), Path.of("../transports").toAbsolutePath());
-        try (FizeauProcess fizeau = FizeauProcess.start(
-                home,
-                FizeauProcess::withDefaultJit,
-                "run",
-                EXAMPLES.resolve("nginx.yaml").toString(),
-                "--fail-on-regression")) {
-            assertThat(fizeau.exitStatus()).as(fizeau.err()).isEqualTo(ExitStatus.FAILED);
-            System.out.print(fizeau.out());
-            assertThat(fizeau.out())
-                    .containsPattern("gzip .* server .* slower")
-                    .containsPattern("gzip ran version \\d+\\.\\d+");
-        }
+        assertThat(runFailingGate(EXAMPLES.resolve("nginx.yaml").toString()))
+                .containsPattern("gzip .* server .* slower")
+                .containsPattern("gzip ran version \\d+\\.\\d+");
     }
 
     private void checkCapacity(String action, long serviceUs, double initialLoad) throws Exception {
@@ -155,16 +221,17 @@ class HttpServerIT extends DifferentialCases {
         return Summary.of(ratios).median();
     }
 
-    /** Returns the rate per second, or p50 in ns. */
+    /** Returns the rate per second, or p50 or p99 in ns. */
     private static double wrk(String url, int connections, String metric) throws IOException {
         Process process = new ProcessBuilder("wrk", "-t1", "-c" + connections, "-d2s", "--latency", url)
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        Matcher values =
-                Pattern.compile("(?s) 50% +(\\S+).*Requests/sec: +(\\S+)").matcher(output);
+        Matcher values = Pattern.compile(
+                        "(?s) " + (metric.equals("p99") ? 99 : 50) + "% +(\\S+).*Requests/sec: +(\\S+)")
+                .matcher(output);
         assertThat(values.find() && !output.contains("Non-2xx")).as(output).isTrue();
-        return metric.equals("p50") ? NumberParser.durationNs(values.group(1)) : Double.parseDouble(values.group(2));
+        return metric.startsWith("p") ? NumberParser.durationNs(values.group(1)) : Double.parseDouble(values.group(2));
     }
 
     private static RunningProcess start(ManagedProcess process) {

@@ -3,6 +3,8 @@ package io.fizeau.validation.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.fizeau.bench.coordinator.cli.TimedHttpServer;
+import io.fizeau.core.process.RunningProcess;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.RowMetrics;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.HdrHistogram.HistogramLogProcessor;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.function.Executable;
 /**
  * Plants rare pauses in a server, and compares the p99 of a run of default length with the queue that they imply. A value that
  * misses it is refused if it is marked as uncertain. Every fifth case has no pauses, but a busy process beside it.
+ * The last two have an HTTP server.
  */
 @Tag("tails")
 class TailsIT extends DifferentialCases {
@@ -43,11 +47,15 @@ class TailsIT extends DifferentialCases {
 
     @Override
     int drawnCaseCount() {
-        return 20;
+        return 22;
     }
 
     @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
+        if (number > 20) {
+            checkHttpServer(random, number % 2 == 0);
+            return;
+        }
         String transport = oneOf(random, "tcp-nio", "tcp-blocking", "netty", "aeron-udp", "aeron-ipc");
         long rate = Math.round(Math.min(logUniform(random, 200, 10_000), minCapacity(transport) / 10));
         String command = "run --suites openloop --rates " + rate + " --transports " + transport;
@@ -106,12 +114,37 @@ class TailsIT extends DifferentialCases {
             assertThat(result.finding("GENERATOR_LAG")).isEmpty();
             assertThat(result.finding("BUFFER_CAPPED")).isEmpty();
         }
+        checkAgainst(expectedNs, valueNs, result);
+    }
+
+    private static void checkAgainst(double expectedNs, double valueNs, CommandResult result) {
         if (Math.abs(valueNs / expectedNs - 1) > TOLERANCE) {
             assertThat(RowMetrics.value(result.row(), Metrics.P99).isUncertain())
                     .as("a value that misses the reference is uncertain")
                     .isTrue();
             CommandResult.refuse("uncertain");
         }
+    }
+
+    private void checkHttpServer(SplittableRandom random, boolean isManaged) throws Exception {
+        long periodMs = Math.round(logUniform(random, 1_000, 8_000));
+        long pauseMs = Math.round(logUniform(random, Math.max(100, 0.05 * periodMs), 0.1 * periodMs));
+        String load =
+                "/pause/%s/%s --rates %s".formatted(pauseMs, periodMs, Math.round(logUniform(random, 100, 1_000)));
+        Path directory = Files.createTempDirectory(home, "http");
+        CommandResult result;
+        if (isManaged) {
+            Path file = Files.writeString(directory.resolve("server.yaml"), "command: " + TimedHttpServer.command());
+            result = CommandResult.of(directory, "run " + file + " --url http://{host}:{port}" + load);
+        } else {
+            try (RunningProcess server = TimedHttpServer.start()) {
+                result = CommandResult.of(directory, "run --url http://" + server.address() + load);
+            }
+        }
+        double expectedNs = impliedP99Ns(new long[] {TimeUnit.MILLISECONDS.toNanos(pauseMs)}, periodMs);
+        print("HTTP " + load + ", reference " + NumberFormats.duration(expectedNs), result);
+        assertThat(result.diagnosis().bottleneck()).isIn(Bottleneck.UNKNOWN, Bottleneck.SERVER);
+        checkAgainst(expectedNs, checkedP99Ns(result, directory), result);
     }
 
     private static void checkBesideBusyProcess(String title, Path directory, String command) throws Exception {

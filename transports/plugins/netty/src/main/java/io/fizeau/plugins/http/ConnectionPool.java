@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,7 +35,10 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
     private final ClientConfig config;
     private final int maxStreams;
     private final LoopNode node;
-    private final InetSocketAddress address;
+    /** The addresses of the server's name. Those that fail are removed, until one connects or only one is left. */
+    private final Deque<InetSocketAddress> addresses;
+
+    private final Set<String> addressFailures = new LinkedHashSet<>();
     private final int maxConnections;
     private final long timeoutNs;
     private final Future<?> timeoutCheck;
@@ -49,6 +53,7 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
     private int inFlight;
     private int activeCount; // the connections that are not retired
     private int connectingCount;
+
     private long unreplacedCount;
     private long requestCount;
     private long reconnectCount;
@@ -63,7 +68,7 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
             final Settings options) {
         super(node, address, node.settings().maxMessageBytes(), handler, false);
         this.node = node;
-        this.address = address.resolve();
+        this.addresses = new ArrayDeque<>(address.resolveAll());
         this.template = template;
         this.maxConnections = options.get(RequestOptions.CONNECTIONS);
         this.maxStreams = options.get(RequestOptions.STREAMS);
@@ -128,14 +133,20 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
             final Future<?> unused = connection.write(waiting.remove(), template.body.duplicate());
             connection.channel.flush();
         }
-        while (waiting.size() > connectingCount * maxStreams && activeCount < maxConnections && lifecycle.isOpen()) {
+        final int connectionLimit = addresses.size() > 1 ? 1 : maxConnections;
+        while (waiting.size() > connectingCount * maxStreams && activeCount < connectionLimit && lifecycle.isOpen()) {
             connect();
         }
     }
 
     private void connect() {
         final Channel channel = node.settings().io().newClientChannel();
-        channel.config().setConnectTimeoutMillis(node.settings().connectTimeoutMs());
+        // An address that does not respond must leave time for the others.
+        channel.config()
+                .setConnectTimeoutMillis(
+                        addresses.size() > 1
+                                ? (int) TimeUnit.NANOSECONDS.toMillis(timeoutNs / (2L * addresses.size()))
+                                : node.settings().connectTimeoutMs());
         final ClientChannel<CheckedExchange> connection = template.isHttp2
                 ? new Http2ClientChannel<>(this, config, channel)
                 : new Http1ClientChannel<>(this, config, channel);
@@ -149,7 +160,7 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
         final HostPort peer = template.url.address();
         connection.connect(
                 node.driver().eventLoop(),
-                address,
+                addresses.element(),
                 template.tls.map(context -> context.newHandler(channel.alloc(), peer.host(), peer.port())));
     }
 
@@ -161,14 +172,19 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
     @Override
     public void onConnected() {
         connectingCount--;
+        addresses.retainAll(List.of(addresses.element()));
+        addressFailures.clear();
     }
 
-    /** Fails the request that has waited longest. If another connection has served it meanwhile, nothing has failed. */
+    /** Tries the next address, or fails the request that has waited longest. If another connection has served it meanwhile, nothing has failed. */
     @Override
     public void onConnectFailed(final String failure) {
         connectingCount--;
-        if (!waiting.isEmpty()) {
-            end(waiting.remove(), failure);
+        addressFailures.add(failure);
+        if (addresses.size() > 1) {
+            addresses.remove();
+        } else if (!waiting.isEmpty()) {
+            end(waiting.remove(), String.join("; ", addressFailures));
         }
     }
 
@@ -187,6 +203,9 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
     @Override
     public void onClosed(final ClientChannel<CheckedExchange> connection) {
         connections.remove(connection);
+        if (connection.hasFailed() || !connection.exchanges().isEmpty()) {
+            unreplacedCount--; // its replacement is no orderly reconnect
+        }
         sendWaiting();
     }
 

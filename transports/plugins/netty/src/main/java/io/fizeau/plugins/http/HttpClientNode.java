@@ -1,9 +1,8 @@
 package io.fizeau.plugins.http;
 
-import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Settings;
-import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
@@ -26,7 +25,7 @@ final class HttpClientNode extends LoopNode {
 
     @Override
     protected Listener bind(final InetSocketAddress address, final ConnectionHandler handler) {
-        return new ProcessListener(HostPort.of(address));
+        throw TransportException.badRequest("http is only a client: the echo servers are http1 and http2");
     }
 
     @Override
@@ -35,26 +34,5 @@ final class HttpClientNode extends LoopNode {
                 add(new ConnectionPool(this, address, handler, new RequestTemplate(url.at(address), options), options));
         pool.dispatchOpen();
         return pool;
-    }
-
-    /** Stands for the socket of the managed process. */
-    private record ProcessListener(Address address) implements Listener {
-        @Override
-        public ThreadingMode threadingMode() {
-            return ThreadingMode.INTERNAL;
-        }
-
-        @Override
-        public long acceptedCount() {
-            return 0;
-        }
-
-        @Override
-        public long rejectedCount() {
-            return 0;
-        }
-
-        @Override
-        public void close() {}
     }
 }
