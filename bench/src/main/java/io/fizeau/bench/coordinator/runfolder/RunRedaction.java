@@ -119,7 +119,9 @@ public final class RunRedaction {
         final List<String> arguments = new ArrayList<>();
         String previous = "";
         for (final String argument : commandLine) {
-            final boolean isHeader = previous.matches("--header|-H") || argument.matches("(?s)(--header=|-H).*");
+            final boolean isHeader = List.of(HEADER.option(), "-H").contains(previous)
+                    || argument.startsWith(HEADER.option() + '=')
+                    || argument.startsWith("-H");
             arguments.add(
                     isHeader
                             ? argument.replaceFirst(":.*", ": <value>")

@@ -170,10 +170,11 @@ class HttpRunIT {
         try (RunningProcess server = TimedHttpServer.start();
                 FizeauProcess fizeau = FizeauProcess.start(
                         home,
-                        command -> Stream.concat(
-                                        Stream.of("env", "JDK_JAVA_OPTIONS=-Djdk.net.hosts.file=" + hosts),
-                                        command.stream())
-                                .toList(),
+                        command -> {
+                            ProcessBuilder process = new ProcessBuilder(command);
+                            process.environment().put("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts);
+                            return process;
+                        },
                         ("run --url http://twin:" + server.address().port() + "/sleep/1 --suites throughput --rounds 1"
                                         + SHORT_FORKS)
                                 .split(" "))) {

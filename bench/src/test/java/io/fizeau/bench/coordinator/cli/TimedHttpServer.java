@@ -4,6 +4,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.process.RunningProcess;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
@@ -47,11 +48,12 @@ public final class TimedHttpServer {
     public static String command() {
         return Path.of(System.getProperty("java.home"), "bin", "java")
                 + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "
-                + TimedHttpServer.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .getPath() + ' ' + TimedHttpServer.class.getName() + " {host} {port}";
+                + location(TimedHttpServer.class) + File.pathSeparator + location(RunningProcess.class) + ' '
+                + TimedHttpServer.class.getName() + " {host} {port}";
+    }
+
+    private static String location(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation().getPath();
     }
 
     /** Starts a server on an ephemeral port. The caller closes it. */
