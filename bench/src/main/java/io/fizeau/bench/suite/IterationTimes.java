@@ -10,7 +10,6 @@ public record IterationTimes(Duration warmUp, Duration measurement) {
     public static final IterationTimes ZERO = new IterationTimes(Duration.ZERO, Duration.ZERO);
 
     /** Returns the longer warm-up and the longer measurement of the two. */
-    /** Returns the longer of each time. */
     public IterationTimes atLeast(final IterationTimes other) {
         return new IterationTimes(
                 Collections.max(List.of(warmUp, other.warmUp)),

@@ -49,7 +49,7 @@ public final class TransportSuites implements SuiteProvider {
                     .diagnosed()
                     .primary(Metrics.P50, Metrics.P99)
                     .table(
-                            "Round trip: a closed loop with one message in flight.",
+                            "Round trip: a closed loop with one request in flight.",
                             SuiteColumn.CPU,
                             SuiteColumn.ALLOCATION,
                             RETRANSMISSIONS)

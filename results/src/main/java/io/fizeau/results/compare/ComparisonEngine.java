@@ -25,6 +25,7 @@ import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.FindingKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -159,12 +160,12 @@ final class ComparisonEngine {
                 metric,
                 checks,
                 hasMeans
-                        ? baseline.value.withGeometricMean(geometricMean(samples.baseline()) * hostFactor)
+                        ? baseline.value.withGeometricMean(mean(metric, samples.baseline()) * hostFactor)
                         : baseline.value,
                 hasMeans
                         ? candidate
                                 .value
-                                .withGeometricMean(geometricMean(samples.candidate()))
+                                .withGeometricMean(mean(metric, samples.candidate()))
                                 .rescaled(hostFactor)
                         : candidate.value,
                 design,
@@ -278,6 +279,16 @@ final class ComparisonEngine {
                         List.copyOf(baseline.valuesByRound.values()),
                         List.copyOf(candidate.valuesByRound.values()));
         };
+    }
+
+    /** The geometric mean of the unanswered requests would hide their bursts. */
+    private static double mean(final Metric metric, final List<Double> values) {
+        return metric.id().equals(Metrics.UNANSWERED.id())
+                ? Arrays.stream(ComparisonSamples.toArray(values))
+                        .filter(Double::isFinite)
+                        .average()
+                        .orElse(Double.NaN)
+                : geometricMean(values);
     }
 
     private static double geometricMean(final List<Double> values) {

@@ -106,12 +106,13 @@ public final class ComparisonTable {
 
     private static List<String> cells(final MetricComparison comparison, final Footnotes footnotes) {
         final RankComparison ranks = comparison.ranks();
+        final boolean hasRatio = !comparison.isUnansweredShare();
         return List.of(
                 "  " + comparison.metric().id(),
                 comparison.baselineValue().text(),
                 comparison.value().text(),
-                NumberFormats.significant(comparison.reportedRatio()),
-                comparison.intervalText(),
+                NumberFormats.significant(hasRatio ? comparison.reportedRatio() : Double.NaN),
+                hasRatio ? comparison.intervalText() : "",
                 formatPValue(
                         comparison.verdict().isTested() ? comparison.ratio().pValue() : Double.NaN),
                 formatPValue(ranks.pValue()),
@@ -119,7 +120,7 @@ public final class ComparisonTable {
                         ? NumberFormats.NONE
                         : String.format(Locale.ROOT, "%.2f", ranks.cliffsDelta())
                                 .replace("-0.00", "0.00"),
-                NumberFormats.percent(comparison.detectableEffect()),
+                NumberFormats.percent(hasRatio ? comparison.detectableEffect() : Double.NaN),
                 comparison.verdictText() + footnotes.references(comparison.notes().stream()));
     }
 

@@ -50,6 +50,9 @@ public record MetricComparison(
     /** More than slices raised any percentile in {@code docs/methodology/time-slices.md}. */
     private static final double MAX_SLICE_BIAS = 2;
 
+    /** A few requests can cross the closes of a healthy server. A larger excess must be shown to be chance. */
+    private static final double NOTABLE_UNANSWERED_SHARE = 0.001;
+
     /**
      * Returns the comparison with its final interval and verdict.
      *
@@ -171,9 +174,7 @@ public record MetricComparison(
 
     /** Returns the ratio in words, such as {@code 7% slower} or {@code 37x faster}. The ratio must be positive. */
     public String changeInWords() {
-        return isUnansweredShare()
-                ? OutcomeText.word(metric, reportedRatio())
-                : OutcomeText.change(metric, reportedRatio());
+        return isUnansweredShare() ? value.text() : OutcomeText.change(metric, reportedRatio());
     }
 
     /** Returns the verdict in a word or two: faster, slower, same, unclear, or why there was no test. */
@@ -198,13 +199,8 @@ public record MetricComparison(
 
     /** Returns the metric, both values and the change, such as {@code p50 2.00 us vs. 1.00 us, 2.0x slower}. */
     public String valuesText() {
-        if (isUnansweredShare()) {
-            return metric.label() + ' '
-                    + MetricValue.of(metric, value.forks().median()).text() + " vs. "
-                    + MetricValue.of(metric, baselineValue.forks().median()).text();
-        }
         return metric.label() + ' ' + value.text() + " vs. " + baselineValue.text()
-                + (reportedRatio() > 0 ? ", " + changeInWords() : "");
+                + (reportedRatio() > 0 && !isUnansweredShare() ? ", " + changeInWords() : "");
     }
 
     /** Returns the minimum detectable effect as a fraction, or NaN without an interval. */
@@ -222,6 +218,7 @@ public record MetricComparison(
     public boolean isRequired() {
         return metric.kind() == MetricKind.CENTRAL
                 || checks.selectedMetrics().contains(metric.id())
+                || (isUnansweredShare() && value.value() - baselineValue.value() >= NOTABLE_UNANSWERED_SHARE)
                 || (metric.kind() == MetricKind.COUNTER && !hasUnknownDirection());
     }
 
@@ -285,8 +282,8 @@ public record MetricComparison(
                 && !Double.isNaN(ratio.low());
     }
 
-    /** That share is often 0 in a round, so its means and their ratio depend on its floor. They serve only the test. */
-    private boolean isUnansweredShare() {
+    /** That share is often 0 in a round, so its ratio depends on its floor, and serves only the test. */
+    boolean isUnansweredShare() {
         return metric.id().equals(Metrics.UNANSWERED.id());
     }
 }

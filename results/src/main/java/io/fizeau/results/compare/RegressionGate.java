@@ -144,6 +144,10 @@ public final class RegressionGate {
         if (!comparison.verdict().isTested()) {
             return comparison.verdict().explanation();
         }
+        if (comparison.isUnansweredShare()) {
+            return comparison.value().text() + " vs. "
+                    + comparison.baselineValue().text() + ", but the rounds disagree";
+        }
         if (comparison.value().isUncertain() || comparison.baselineValue().isUncertain()) {
             final MetricValue value =
                     comparison.value().isUncertain() ? comparison.value() : comparison.baselineValue();

@@ -51,6 +51,9 @@ final class RequestRules {
     /** The share of a CPU from which the client's compilers and collector distort a result, unless its thread has less work too. */
     private static final double COLD_CLIENT_CPU = 0.15;
 
+    /** A client that must wait for this share of its responses keeps up with the server. */
+    private static final double FREQUENT_WAKE_UPS = 0.3;
+
     private RequestRules() {}
 
     private static Optional<Diagnosis> coldClient(final Evidence row) {
@@ -62,7 +65,7 @@ final class RequestRules {
 
     /** A client that shares its CPU is also saturated if it does most of the work there, and never waits for a response. */
     private static Optional<Diagnosis> busyClient(final Evidence row) {
-        final boolean sleepsOften = row.get(Counter.WAKE_UPS) >= CommonRules.FREQUENT_WAKE_UPS_PER_MESSAGE;
+        final boolean sleepsOften = row.get(Counter.WAKE_UPS) >= FREQUENT_WAKE_UPS;
         final boolean isAlwaysRunnable = row.sum(CLIENT_BUSY, Counter.CLIENT_RUN_QUEUE) >= FULL_CPU;
         return Diagnosis.when(
                 row.get(CLIENT_BUSY) >= (sleepsOften ? FULL_CPU : CommonRules.SATURATED)

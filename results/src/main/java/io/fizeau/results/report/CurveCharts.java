@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class CurveCharts {
     private static final double MEDIAN = 50;
     static final String DESCRIPTION =
-            "Line: all messages from p90 on, and below that the geometric mean over forks; band: min to max over all forks."
+            "Line: all samples from p90 on, and below that the geometric mean over forks; band: min to max over all forks."
                     + " The chart ends at the highest percentile that the run supports.";
 
     private final Set<String> problems = new LinkedHashSet<>();

@@ -86,4 +86,9 @@ public record Run(
                                 .map(ManifestTransport::spec)
                                 .toList());
     }
+
+    /** Returns whether the run measured servers that got a fixed request. */
+    public boolean sendsRequests() {
+        return !rows.isEmpty() && WorkloadLabel.isRequest(rows.get(0).key().params());
+    }
 }

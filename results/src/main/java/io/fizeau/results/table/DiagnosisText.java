@@ -60,7 +60,8 @@ final class DiagnosisText {
         for (final Scenario scenario : evaluation.scenarios()) {
             if (scenario.suite().diagnosed()) {
                 final Grid grid = new Grid(Stream.concat(
-                                Stream.of(GridColumn.left("per message")),
+                                Stream.of(GridColumn.left(
+                                        evaluation.run().sendsRequests() ? "client, per request" : "per message")),
                                 COSTS.stream().map(column -> GridColumn.right(column.heading())))
                         .toArray(GridColumn[]::new));
                 final List<LabeledText> lines = new ArrayList<>();

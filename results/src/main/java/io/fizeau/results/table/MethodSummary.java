@@ -33,6 +33,9 @@ final class MethodSummary {
     }
 
     private static String describeSlicing(final Run run) {
+        if (run.sendsRequests()) {
+            return "One warm client, with a block of requests in place of each fork.";
+        }
         final List<String> slicedSuites = new ArrayList<>();
         final List<String> unslicedSuites = new ArrayList<>();
         run.rows()

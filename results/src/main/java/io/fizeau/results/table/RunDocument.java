@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 final class RunDocument {
     /** The meaning of {@code ~}, for the legend of every table. */
     static final String UNCERTAINTY_LEGEND =
-            "CPU stalls can determine it, fewer than ten messages or episodes lie beyond the percentile (raise --duration), schedule lag is high, or it is beyond p99 and time-sliced.";
+            "CPU stalls can determine it, fewer than ten samples or episodes lie beyond the percentile (raise --duration), schedule lag is high, or it is beyond p99 and time-sliced.";
 
     private static final String RESCALED_LEGEND =
             "* marks a row that stopped early: its ratio times the baseline's value in all rounds.";
@@ -126,7 +126,8 @@ final class RunDocument {
         final ProfileTables profileTables = new ProfileTables(evaluation, true);
         final List<LabeledText> footerLines = new ArrayList<>(totals());
         LabeledText.of("method", List.of(MethodSummary.describeMethod(run))).forEach(footerLines::add);
-        LabeledText.of("guarantee", guarantees()).forEach(footerLines::add);
+        LabeledText.of("guarantee", run.sendsRequests() ? List.of() : guarantees())
+                .forEach(footerLines::add);
         footerLines.addAll(TransportSettings.drivers(evaluation));
         footerLines.addAll(sharedNotes(profileTables));
         LabeledText.of("legend", legend(tables)).forEach(footerLines::add);
@@ -358,7 +359,7 @@ final class RunDocument {
         final Set<String> legend = new LinkedHashSet<>();
         legend.add(Document.joinNonEmpty(
                 " ",
-                "Times and rates are geometric means over forks, and from p90 on, percentiles of all messages; range: lowest to highest fork.",
+                "Times and rates are geometric means over forks, and from p90 on, percentiles of all samples; range: lowest to highest fork.",
                 perMessageHeadings.isEmpty() ? "" : perMessageHeadings + ": client/server.",
                 headings.contains(CpuColumn.SHARE_HEADING)
                         ? "CPU: client/server, as a share of one CPU where a thread mostly spins idle."
@@ -366,8 +367,9 @@ final class RunDocument {
                 hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : "",
                 hasRescaledValue() ? RESCALED_LEGEND : ""));
         evaluation.scenarios().forEach(scenario -> legend.add(scenario.suite().legend()));
-        if (evaluation.scenarios().stream()
-                .anyMatch(scenario -> scenario.suite().diagnosed())) {
+        if (!run.sendsRequests()
+                && evaluation.scenarios().stream()
+                        .anyMatch(scenario -> scenario.suite().diagnosed())) {
             legend.add(DiagnosisText.LEGEND);
         }
         legend.add(ComparisonTable.verdictLegend(evaluation.comparisons()));

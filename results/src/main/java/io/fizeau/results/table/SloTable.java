@@ -58,7 +58,7 @@ public final class SloTable implements CommandOutput {
         this.limits = List.copyOf(limits);
         this.needs = needs.stream().distinct().toList();
         for (final Scenario scenario : evaluation.scenarios()) {
-            if (scenario.suite().messageLatency()) {
+            if (scenario.suite().messageLatency() || evaluation.run().sendsRequests()) {
                 final List<CheckedRow> rows = new ArrayList<>();
                 for (final ScenarioMember member : scenario.members()) {
                     rows.add(new CheckedRow(member, SloCheck.of(evaluation, member, this.limits, this.needs)));
@@ -176,7 +176,8 @@ public final class SloTable implements CommandOutput {
     }
 
     private Grid grid() {
-        final List<GridColumn> columns = new ArrayList<>(List.of(GridColumn.left("transport")));
+        final List<GridColumn> columns =
+                new ArrayList<>(List.of(GridColumn.left(evaluation.run().sendsRequests() ? "server" : "transport")));
         for (final SloLimit limit : limits) {
             columns.addAll(List.of(GridColumn.right(limit.name()), GridColumn.leftJoined("range")));
         }
@@ -207,7 +208,7 @@ public final class SloTable implements CommandOutput {
         }
         final Set<String> otherSuites = new LinkedHashSet<>();
         evaluation.scenarios().stream()
-                .filter(scenario -> !scenario.suite().messageLatency())
+                .filter(scenario -> !rowsByScenario.containsKey(scenario))
                 .forEach(scenario -> otherSuites.add(scenario.suite().title()));
         if (!otherSuites.isEmpty()) {
             lines.add(new LabeledText("skipped", String.join("; ", otherSuites) + ": no per-message latency"));

@@ -150,7 +150,7 @@ final class SweepDocument {
         rowsAtMaxRate(curve)
                 .map(row -> RowMetrics.value(row, Metrics.PROCESS_CPU))
                 .filter(MetricValue::isPresent)
-                .forEach(cpu -> lines.add(new LabeledText("at max", "process CPU " + cpu.text() + " per message")));
+                .forEach(cpu -> lines.add(new LabeledText("at max", "process CPU " + cpu.text() + " per response")));
         if (curve.brackets().size() > 1) {
             lines.add(new LabeledText(
                     "parts",
@@ -248,7 +248,7 @@ final class SweepDocument {
     }
 
     private String legend() {
-        return "Latency from the intended send time; tails are those of all messages. lag: schedule lag of the load generator."
+        return "Latency from the intended send time; tails are those of all samples. lag: schedule lag of the load generator."
                 + " >=: saturated, so this is a lower bound. ~: host stalls, too few samples, or schedule lag. A rate is sustained if sends"
                 + " and responses kept up with it, no backlog grew and no guarantee was violated"
                 + (sweep.slo().isEmpty() ? "." : ", and the latency limit was met including schedule lag.");

@@ -2,6 +2,7 @@ package io.fizeau.results.validity;
 
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkData;
@@ -16,6 +17,7 @@ import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.TckOutcome;
 import io.fizeau.results.run.Variant;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,6 +47,7 @@ final class ValidityRules {
             Invariants::rounds,
             ValidityRules::checkEmptyIterations,
             exceptJars(ValidityRules::checkMessageLoss),
+            ValidityRules::checkUnansweredRequests,
             exceptJars(LinkRules::findings),
             exceptJars(OpenLoopRules::findings),
             HostRules::spinningThreads,
@@ -295,6 +298,17 @@ final class ValidityRules {
                 .isPresent();
         return Stream.of(Finding.of(
                 FindingKind.DELIVERY_FAULT, isReliable, "messages lost", "{messages:message} lost", lostCount));
+    }
+
+    /** The row stays valid, because its values include the repetitions, and a gate must be able to fail on it. */
+    private static Stream<Finding> checkUnansweredRequests(final Run run, final Row row) {
+        final double share = RowMetrics.value(row, Metrics.UNANSWERED).forks().median();
+        return share > Saturation.MAX_OVERFLOW
+                ? Stream.of(Finding.warning(
+                        FindingKind.DELIVERY_FAULT,
+                        "the server closed the connection instead of answering {share:%} of the requests, which were sent again",
+                        share))
+                : Stream.empty();
     }
 
     private static Stream<Finding> checkTimeSlicing(final Run run, final Row row) {

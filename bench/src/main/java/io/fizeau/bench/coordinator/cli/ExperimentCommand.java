@@ -91,11 +91,12 @@ final class ExperimentCommand implements Callable<Integer> {
         return command(
                 settings,
                 ExperimentKind.SUITES,
-                "Measures transports, variants or JMH jars in interleaved rounds, and compares them with a baseline.",
+                "Measures transports, servers, variants or JMH jars in interleaved rounds, and compares them with a baseline.",
                 "",
                 "Examples:",
                 "  fizeau run --transports 'aeron-udp,aeron-udp?mtu=8192'",
                 "  fizeau run --against main --suites roundtrip --fail-on-regression",
+                "  fizeau run --url http://127.0.0.1:8080/ --url http://127.0.0.1:8081/ -c 32",
                 "  fizeau run target/benchmarks.jar --against main -- Parser",
                 "  fizeau run docs/examples/g1-or-zgc.yaml --dry-run");
     }
@@ -104,9 +105,9 @@ final class ExperimentCommand implements Callable<Integer> {
         return command(
                 settings,
                 ExperimentKind.SWEEP,
-                "Finds the highest rate that each transport or variant sustains within a latency limit.",
+                "Finds the highest rate that each transport, server or variant sustains within a latency limit.",
                 "",
-                "Exits with 1 if a transport sustains no rate.");
+                "Exits with 1 if one of them sustains no rate.");
     }
 
     private static CommandSpec command(
@@ -127,6 +128,9 @@ final class ExperimentCommand implements Callable<Integer> {
         final List<String> files = positionalArguments.subList(0, positionalArguments.size() - jmhCount);
         final List<String> jmh = positionalArguments.subList(files.size(), positionalArguments.size());
 
+        if (files.stream().anyMatch(name -> name.contains("://"))) {
+            throw TransportException.badRequest("put --url before each URL");
+        }
         final Experiment blank =
                 blankExperiment(files.stream().filter(ExperimentCommand::isCode).toList());
         final Optional<YamlFile> file =

@@ -16,8 +16,15 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Turns the keys of an experiment into picocli's options, and their matches back into an experiment. Stateless. */
 final class KeyOptions {
-    private static final Map<ExperimentKey<?>, String> WRK_OPTIONS =
-            Map.of(ExperimentKeys.HEADER, "-H", ExperimentKeys.CONNECTIONS, "-c", ExperimentKeys.DURATION, "-d");
+    private static final Map<ExperimentKey<?>, String> WRK_OPTIONS = Map.of(
+            ExperimentKeys.HEADER,
+            "-H",
+            ExperimentKeys.CONNECTIONS,
+            "-c",
+            ExperimentKeys.DURATION,
+            "-d",
+            ExperimentKeys.SWEEP_DURATION,
+            "-d");
 
     private KeyOptions() {}
 

@@ -25,6 +25,7 @@ import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.doctor.Diagnostics;
 import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
@@ -149,7 +150,10 @@ record PlanPrinter(RunContext context) implements RunListener {
                                             rows.jmh(row).totalMeasurementTime().toNanos()) + " for "
                                     + Suites.forPlanning(row.benchmark()).label())
                             .distinct()
-                            .collect(Collectors.joining(", ")));
+                            .collect(Collectors.joining(", "))
+                    + (experiment.has(ExperimentKeys.DURATION)
+                            ? " (--duration divided by the rounds, but at least 1 s, or 5 s in an open loop)"
+                            : ""));
         } else if (!plan.policy().isSliced()) {
             println("Method: " + SlicePlan.NONE.description()
                     + (experiment.get(NO_SLICES)
@@ -248,10 +252,19 @@ record PlanPrinter(RunContext context) implements RunListener {
             }
             return;
         }
+        final boolean onlyServersDiffer = plan.rows().sendsRequests()
+                && variants.stream()
+                                .map(variant -> List.of(variant.codeId(), variant.jvmCommand()))
+                                .distinct()
+                                .count()
+                        == 1;
         for (final PreparedVariant variant : variants) {
             final String name = variant.definition().name();
             println("Variant " + name + (!plan.isSweep() && name.equals(baseline) ? " (baseline): " : ": ")
-                    + describe(variant, serverOptions));
+                    + (onlyServersDiffer
+                            ? DeclaredServerOptions.describe(
+                                    serverOptions.of(variant.definition().transport()))
+                            : describe(variant, serverOptions)));
         }
         final Map<List<Object>, String> namesByContent = new HashMap<>();
         for (final PreparedVariant prepared : variants) {

@@ -302,8 +302,7 @@ public final class ExperimentKeys {
     public static final ExperimentKey<Duration> DURATION = common(
             "duration",
             FOR_SUITES,
-            ValueType.duration(Duration.ofMillis(1), Duration.ofDays(2))
-                    .rewriting("^\\d+$", "$0s"), // seconds, as in wrk
+            ValueType.duration(Duration.ofMillis(1), Duration.ofDays(2)).withUnitSeconds(),
             "TIME",
             "the measured time of each row, divided among the planned rounds; default: the preset's time, raised to "
                     + TAIL_DURATION.toSeconds() + "s for openloop");
@@ -423,7 +422,9 @@ public final class ExperimentKeys {
     public static final ExperimentKey<Duration> SWEEP_DURATION = common(
             "duration",
             FOR_SWEEP,
-            ValueType.duration(Duration.ofSeconds(4), Duration.ofMinutes(10)).withDefault(TAIL_DURATION),
+            ValueType.duration(Duration.ofSeconds(4), Duration.ofMinutes(10))
+                    .withUnitSeconds()
+                    .withDefault(TAIL_DURATION),
             "TIME",
             "the measured time that confirms the result, if --slo limits p90 or beyond");
 

@@ -20,6 +20,7 @@ import io.fizeau.core.transport.Transport;
 import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.TransportParameter;
 import io.fizeau.transports.http.HttpClientOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ import java.util.stream.Stream;
 
 /** Turns {@link ServerOptions} into the specs of transports, so that the rest of the pipeline needs no other keys. Stateless. */
 public final class ServerSpecs {
+    /** The time that an open loop needs to build up its queues at a server. */
+    public static final Duration MIN_OPEN_LOOP_BLOCK = Duration.ofSeconds(5);
+
     private static final String HEADERS = HttpClientOptions.HEADERS.name();
 
     private ServerSpecs() {}
@@ -84,7 +88,7 @@ public final class ServerSpecs {
         PCAP.rejectIf(
                 experiment.get(PCAP) && !headers.isEmpty(),
                 "cannot be combined with --header or credentials: the capture would store their values");
-        return withDefaultSuites(expanded.with(HEADER, headers));
+        return withDefaultStepTime(withDefaultSuites(expanded.with(HEADER, headers)));
     }
 
     /** Returns the options of each spec of the HTTP client in an experiment. */
@@ -194,5 +198,13 @@ public final class ServerSpecs {
                 experiment.isDefault(RATES)
                         ? List.of(TransportSuites.ROUND_TRIP.label(), TransportSuites.ONE_WAY.label())
                         : List.of(TransportSuites.OPEN_LOOP.label()));
+    }
+
+    private static Experiment withDefaultStepTime(final Experiment experiment) {
+        return experiment.kind() != ExperimentKind.SWEEP
+                        || experiment.has(ExperimentKeys.SWEEP_TIME)
+                        || httpOptions(experiment).isEmpty()
+                ? experiment
+                : experiment.with(ExperimentKeys.SWEEP_TIME, MIN_OPEN_LOOP_BLOCK);
     }
 }

@@ -92,6 +92,11 @@ record ValueType<T>(
                 pathResolver);
     }
 
+    /** Returns a type that reads a bare number as seconds, as wrk does. */
+    ValueType<T> withUnitSeconds() {
+        return rewriting("^\\d+$", "$0s");
+    }
+
     ValueType<T> asPath() {
         return asPathIf((text, file) -> true);
     }

@@ -10,6 +10,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.URL;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.IterationTimes;
 import io.fizeau.bench.suite.Suite;
@@ -41,10 +42,10 @@ record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
 
     private static final Duration MIN_BLOCK = Duration.ofSeconds(1);
 
-    /** An open loop needs longer to build up its queues. */
-    private static final Duration MIN_OPEN_LOOP_BLOCK = Duration.ofSeconds(5);
+    /** A preset's time is meant for slices. A block also connects and drains, and needs enough responses for its p99. */
+    private static final Duration DEFAULT_BLOCK = Duration.ofSeconds(3);
 
-    private static final Duration BLOCK_OVERHEAD = Duration.ofMillis(700);
+    private static final Duration BLOCK_OVERHEAD = Duration.ofMillis(1_300);
 
     /** The typical time in which a managed server starts and warms up. */
     private static final Duration SERVER_START = Duration.ofSeconds(2);
@@ -56,11 +57,13 @@ record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
     }
 
     /** Returns the JMH options of a benchmark's blocks, given those of a fork. Only JMH's {@code -r} gives shorter blocks than the minimum. */
-    static JmhArguments jmh(final SelectedBenchmark benchmark, final JmhArguments fork) {
+    static JmhArguments jmh(final SelectedBenchmark benchmark, final JmhArguments fork, final boolean hasDuration) {
+        final Duration closedLoopTime = hasDuration ? MIN_BLOCK : DEFAULT_BLOCK;
         final boolean isWarmUpSet = benchmark.selections().stream()
                 .anyMatch(selection -> !selection.warmup().isZero());
-        final Duration minTime =
-                benchmark.suite().descriptor().loop() == LoadModel.OPEN ? MIN_OPEN_LOOP_BLOCK : MIN_BLOCK;
+        final Duration minTime = benchmark.suite().descriptor().loop() == LoadModel.OPEN
+                ? ServerSpecs.MIN_OPEN_LOOP_BLOCK
+                : closedLoopTime;
         return new JmhArguments(
                 fork.options(),
                 isWarmUpSet ? fork.warmup() : WARM_UP,

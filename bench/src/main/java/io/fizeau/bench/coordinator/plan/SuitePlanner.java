@@ -285,7 +285,9 @@ public final class SuitePlanner implements RowCatalog {
                             isMeasurementSet ? Duration.ZERO : times.measurement()));
                     jmhByRow.put(
                             row,
-                            WorkloadLabel.isRequest(row.params()) ? FixedRequestRows.jmh(benchmark, ofFork) : ofFork);
+                            WorkloadLabel.isRequest(row.params())
+                                    ? FixedRequestRows.jmh(benchmark, ofFork, !duration.isZero())
+                                    : ofFork);
                 }
             }
         }

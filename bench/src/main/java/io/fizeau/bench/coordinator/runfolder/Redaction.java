@@ -86,6 +86,10 @@ public final class Redaction {
     private static final Replacement ADDRESS_OPTION =
             new Replacement(Pattern.compile("(?<=[?&]address=)[^&\\s]+(?=:\\d)"), HOST);
 
+    /** A server can print its arguments and requests in any form. */
+    private static final Replacement PROCESS_OUTPUT =
+            new Replacement(Pattern.compile("(?<=\\[process] |its output ends with: ).*"), "<output>");
+
     private static final JsonMapper JSON = JsonMapper.builder()
             // Preserves every digit that JMH wrote.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -131,7 +135,7 @@ public final class Redaction {
         return new Redaction(pathReplacements, nameReplacements);
     }
 
-    /** Returns a copy that first replaces the given texts, even within words. */
+    /** Returns a copy that first replaces the given texts, even within words, and omits the output of managed processes. */
     Redaction withPhrases(final Map<String, String> substitutes) {
         final Redaction copy = new Redaction(
                 pathReplacements, allReplacements.subList(pathReplacements.size(), allReplacements.size()));
@@ -144,6 +148,7 @@ public final class Redaction {
                                 Pattern.compile(phrase.getKey(), Pattern.LITERAL),
                                 Matcher.quoteReplacement(phrase.getValue())))
                         .toList());
+        copy.allReplacements.add(PROCESS_OUTPUT);
         return copy;
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runfolder;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;

@@ -77,7 +77,7 @@ final class ClientJvm implements AutoCloseable {
     /**
      * Measures a block, and blocks until it has ended.
      *
-     * @throws TransportException if it fails or times out. JMH then skips the teardown, so the caller must close this process.
+     * @throws TransportException if it fails or times out. JMH then skips the teardown.
      */
     RunResult run(final Options options, final Duration timeout) throws IOException, InterruptedException {
         blocks.reset();

@@ -8,6 +8,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.run.ForkFinding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,19 +73,21 @@ public final class WarmClients implements AutoCloseable {
             lastFailureBySpec.remove(transport.spec().text());
             return outcomes.create(MemoizedResults.memoize(result), "", startedAt);
         } catch (final IOException | InterruptedException | TransportException e) {
-            CloseHelper.close(clients.remove(jvm));
+
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
             final ForkOutcome failure = outcomes.create(null, RunningFork.reason(e), startedAt);
-            if (failure.hasViolation()) {
+            if (failure.findings().stream().anyMatch(ForkFinding::reportsFailedRequests)) {
                 lastFailureBySpec.put(transport.spec().text(), failure);
+            } else {
+                CloseHelper.close(clients.remove(jvm)); // the block may have left its server running
             }
             return failure;
         }
     }
 
-    /** A server that is still down would cost another client, and repeat its error in other words. */
+    /** A server that is still down would waste a block, and repeat its error in other words. */
     private boolean responds(final ConfiguredTransport transport) {
         try {
             Preflight.check(TrialTransport.withSecrets(transport, secretsFile));

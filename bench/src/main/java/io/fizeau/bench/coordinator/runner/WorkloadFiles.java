@@ -6,6 +6,7 @@ import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.common.workload.TraceParser;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.process.DetachedShell;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ public final class WorkloadFiles implements AutoCloseable {
     private static final String SECRETS = "secrets";
 
     private @Nullable TemporaryWorkspace workspace; // created with the first file
+    private @Nullable OutputStream secretsGuard; // written by addSecrets
 
     /**
      * Converts a trace for the forks.
@@ -70,6 +73,13 @@ public final class WorkloadFiles implements AutoCloseable {
         final Properties properties = new Properties();
         properties.putAll(values);
         try (Writer writer = Files.newBufferedWriter(directory().resolve(SECRETS))) {
+            // The shell's input also ends if this JVM is killed.
+            secretsGuard = DetachedShell.of(
+                            "read -r line; rm -f -- \"$1\"",
+                            "fizeau-secrets",
+                            directory().resolve(SECRETS).toString())
+                    .start()
+                    .getOutputStream();
             properties.store(writer, null);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write the headers to the temporary directory: " + e.getMessage(), e);
@@ -92,6 +102,7 @@ public final class WorkloadFiles implements AutoCloseable {
 
     @Override
     public void close() {
+        CloseHelper.quietClose(secretsGuard);
         try {
             if (workspace != null) {
                 workspace.close();

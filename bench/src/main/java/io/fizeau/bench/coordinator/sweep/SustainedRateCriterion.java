@@ -46,7 +46,7 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         final double acceptedFraction = metrics.scheduled() > 0 ? metrics.accepted() / metrics.scheduled() : 0;
         if (acceptedFraction < MIN_ACCEPTED_FRACTION) {
             return StepEvaluation.saturated(
-                    "accepted " + NumberFormats.percent(acceptedFraction) + " of the scheduled messages");
+                    "accepted " + NumberFormats.percent(acceptedFraction) + " of the scheduled load");
         }
         final double achievedFraction = metrics.achievedPerSecond() / arrivals.ratePerSecond();
         final boolean fellShort =
@@ -59,7 +59,7 @@ record SustainedRateCriterion(List<SloLimit> limits, boolean isReliable, boolean
         }
         if (metrics.overflowFraction() > Saturation.MAX_OVERFLOW) {
             return StepEvaluation.saturated(
-                    "dropped " + NumberFormats.percent(metrics.overflowFraction()) + " of the messages");
+                    "dropped " + NumberFormats.percent(metrics.overflowFraction()) + " of the load");
         }
         final String violation = guaranteeViolation(metrics);
         if (violation != null) {

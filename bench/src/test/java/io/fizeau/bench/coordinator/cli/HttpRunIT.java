@@ -112,6 +112,7 @@ class HttpRunIT {
                                 .formatted(server.address()))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(ExitStatus.FAILED);
             assertThat(fizeau.out() + fizeau.err())
+                    .containsPattern("instead\\s+of\\s+answering")
                     .containsPattern("Worse: drop-1000-200 .*unanswered requests .* vs. none")
                     .containsPattern("\\d+ unanswered \\(.*\\), 0\\s+orderly");
         }
@@ -147,7 +148,7 @@ class HttpRunIT {
     @Tag("ci")
     void shouldRedactQueryValuesAndTheCommand() throws Exception {
         Path file =
-                Files.writeString(home.resolve("server.yaml"), "command: TOKEN=sesame " + TimedHttpServer.command());
+                Files.writeString(home.resolve("server.yaml"), "command: echo sesame; " + TimedHttpServer.command());
         try (FizeauProcess fizeau = run(file
                 + " --url http://{host}:{port}/sleep/1?key=alibaba&cassim --url http://{host}:{port}/sleep/1?key=morgiana"
                 + " --redact --suites roundtrip --rounds 1 --strict")) {
@@ -242,7 +243,7 @@ class HttpRunIT {
 
     @ParameterizedTest
     @CsvSource({
-        "-d 12, blocks of 3.00 s",
+        "-d 16, blocks of 4.00 s",
         "-d1m, blocks of 15.0 s",
         "-d1s, blocks of 1.00 s",
         "-d8s --rates 100, blocks of 5.00 s",

@@ -47,7 +47,7 @@ class SustainedRateCriterionTest {
                 NO_SLO.evaluate(metrics(10_000, 9_000, 0, steady(20_000), scheduleLag(500)), TEN_K, 1);
 
         assertThat(evaluation.outcome()).isEqualTo(StepOutcome.FAIL);
-        assertThat(evaluation.reason()).isEqualTo("saturated: accepted 90 % of the scheduled messages");
+        assertThat(evaluation.reason()).isEqualTo("saturated: accepted 90 % of the scheduled load");
     }
 
     @Test
