@@ -18,8 +18,8 @@ public enum Bottleneck {
     SERVER("server", "profile the server"),
     /** Fizeau's HTTP client, so the server can do more. */
     CLIENT("client", "the server is faster than this result: choose a heavier request"),
-    /** That client and the server take similar parts of a latency. */
-    BOTH_SIDES("both sides", "measure the server's capacity with --suites throughput"),
+    /** That client and the server take similar parts of a latency, or take turns at limiting a rate. */
+    BOTH_SIDES("both sides", "measure throughput, or choose a heavier request"),
     /** The number of requests in flight to an HTTP server. */
     CONNECTIONS("connections", "raise --connections"),
     /** The time to wake threads that have blocked. */

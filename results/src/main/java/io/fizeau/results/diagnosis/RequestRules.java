@@ -51,7 +51,7 @@ final class RequestRules {
     /** The share of a CPU from which the client's compilers and collector distort a result, unless its thread has less work too. */
     private static final double COLD_CLIENT_CPU = 0.15;
 
-    /** A client that must wait for this share of its responses keeps up with the server. */
+    /** A client that must wait for this share of its responses is not the only limit. */
     private static final double FREQUENT_WAKE_UPS = 0.3;
 
     private RequestRules() {}
@@ -63,14 +63,17 @@ final class RequestRules {
                 "its JIT compilers and GC used " + row.text(Counter.OTHER_THREADS) + " of a CPU");
     }
 
-    /** A client that shares its CPU is also saturated if it does most of the work there, and never waits for a response. */
+    /**
+     * A client that shares its CPU is also saturated if it does most of the work there, and never waits for a response. A busy one
+     * that does wait often takes turns with the server.
+     */
     private static Optional<Diagnosis> busyClient(final Evidence row) {
-        final boolean sleepsOften = row.get(Counter.WAKE_UPS) >= FREQUENT_WAKE_UPS;
-        final boolean isAlwaysRunnable = row.sum(CLIENT_BUSY, Counter.CLIENT_RUN_QUEUE) >= FULL_CPU;
+        final double busy = row.get(CLIENT_BUSY);
+        final boolean isAlwaysRunnable = busy >= 0.5 && row.sum(CLIENT_BUSY, Counter.CLIENT_RUN_QUEUE) >= FULL_CPU;
+        final boolean takesTurns = !isAlwaysRunnable && row.get(Counter.WAKE_UPS) >= FREQUENT_WAKE_UPS;
         return Diagnosis.when(
-                row.get(CLIENT_BUSY) >= (sleepsOften ? FULL_CPU : CommonRules.SATURATED)
-                        || (isAlwaysRunnable && row.get(CLIENT_BUSY) >= 0.5),
-                Bottleneck.CLIENT,
+                busy >= CommonRules.SATURATED || isAlwaysRunnable,
+                takesTurns ? Bottleneck.BOTH_SIDES : Bottleneck.CLIENT,
                 busyText(row));
     }
 

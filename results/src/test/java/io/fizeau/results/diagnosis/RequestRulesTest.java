@@ -73,7 +73,7 @@ class RequestRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.8, 0.9, SERVER", "0.76, 0.5, SERVER", "0.8, 0.05, CLIENT", "0.95, 0.9, CLIENT"})
+    @CsvSource({"0.7, 0.9, SERVER", "0.8, 0.5, BOTH_SIDES", "0.8, 0.05, CLIENT", "0.95, 0.9, CLIENT"})
     void shouldNotTakeTheWakeUpsOfABlockingClientForSaturation(double clientBusy, double wakeUps, Bottleneck expected) {
         Evidence evidence = new Evidence(
                 Load.SATURATING,

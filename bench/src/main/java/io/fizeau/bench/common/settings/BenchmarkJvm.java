@@ -38,11 +38,13 @@ public final class BenchmarkJvm {
 
     /**
      * For the client of an HTTP server, whose code must stay compiled when it changes servers: a slow one gives too few responses
-     * for a quick recompilation. So C2 does not speculate on the profile, and compiles small units. That costs little, because
-     * the client spends most of its time in the kernel.
+     * for a quick recompilation. So C2 does not speculate on the profile, and compiles small units.
      */
     public static final List<String> STABLE_CLIENT_CODE = List.of(
-            "-XX:PerMethodTrapLimit=0", "-XX:PerBytecodeTrapLimit=0", "-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=60");
+            "-XX:PerMethodTrapLimit=0",
+            "-XX:PerBytecodeTrapLimit=0",
+            "-XX:FreqInlineSize=100",
+            "-XX:InlineSmallCode=1000");
 
     private static final String CDS_ARCHIVE_PREFIX = "-XX:SharedArchiveFile=";
 

@@ -42,4 +42,9 @@ interface ClientOwner<E extends Exchange> {
 
     /** The channel has reported all slots that are free for now. */
     default void onReadComplete() {}
+
+    /** Returns whether the HTTP/1.1 decoder checks each character of the headers, as Netty does by default. */
+    default boolean validatesHeaders() {
+        return true;
+    }
 }

@@ -164,6 +164,12 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
                 template.tls.map(context -> context.newHandler(channel.alloc(), peer.host(), peer.port())));
     }
 
+    /** That check would be a tenth of the client's user time, and nothing passes the headers on. */
+    @Override
+    public boolean validatesHeaders() {
+        return false;
+    }
+
     @Override
     public void onReadComplete() {
         sendWaiting();

@@ -37,6 +37,7 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
         final boolean isHead = config.head().method().equals(HttpMethod.HEAD);
         final ChannelHandler decoder =
                 new HttpResponseDecoder(new HttpDecoderConfig()
+                        .setValidateHeaders(owner.validatesHeaders())
                         .setMaxHeaderSize(MAX_HEADER_BYTES)
                         .setMaxChunkSize(Integer.MAX_VALUE)) {
                     @Override
@@ -57,7 +58,12 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
     @Override
     ChannelFuture write(final E next, final ByteBuf body) {
         exchange = next;
-        channel.write(config.http1Head().apply(body.readableBytes()), channel.voidPromise());
+        final ByteBuf head = config.http1Head().apply(body.readableBytes());
+        if (!body.isReadable()) {
+            body.release();
+            return channel.write(head).addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+        }
+        channel.write(head, channel.voidPromise());
         return channel.write(body).addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
     }
 
