@@ -78,20 +78,12 @@ class BundledPluginsIT {
         assertThat(names).contains("tcp-nio", "tls-nio", "http2", "netty", "grpc");
         HostRequirements.assumeTun();
 
-        String plan = DryRun.of(
-                        home,
-                        "run",
-                        "--suites",
-                        "roundtrip",
-                        "--impair",
-                        "loss=1%",
-                        "--transports",
-                        names.stream()
-                                .map(name -> name.equals("http")
-                                        ? "http?url=http://{host}:{port}&command=server {port}"
-                                        : name)
-                                .collect(Collectors.joining(",")))
-                .plan();
+        String transports = names.stream().filter(name -> !name.equals("http")).collect(Collectors.joining(","));
+        String plan = Stream.of(transports, "http?url=http://{host}:{port}&command=server {port}")
+                .map(specs -> DryRun.of(
+                                home, "run", "--suites", "roundtrip", "--impair", "loss=1%", "--transports", specs)
+                        .plan())
+                .collect(Collectors.joining("\n"));
 
         assertThat(names)
                 .allSatisfy(name -> assertThat(plan.lines().filter(line -> line.startsWith("  roundtrip  " + name)))
