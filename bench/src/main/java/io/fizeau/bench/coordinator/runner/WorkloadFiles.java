@@ -75,7 +75,7 @@ public final class WorkloadFiles implements AutoCloseable {
         try (Writer writer = Files.newBufferedWriter(directory().resolve(SECRETS))) {
             // The shell's input also ends if this JVM is killed.
             secretsGuard = DetachedShell.of(
-                            "read -r line; rm \"$1\"",
+                            "read line; rm \"$1\"",
                             "fizeau-secrets",
                             directory().resolve(SECRETS).toString())
                     .start()
