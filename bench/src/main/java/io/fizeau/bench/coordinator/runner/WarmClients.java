@@ -73,7 +73,6 @@ public final class WarmClients implements AutoCloseable {
             lastFailureBySpec.remove(transport.spec().text());
             return outcomes.create(MemoizedResults.memoize(result), "", startedAt);
         } catch (final IOException | InterruptedException | TransportException e) {
-
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
