@@ -66,7 +66,6 @@ class Http1ClientIT {
                 "HTTP/1.1 200 OK~Content-Length: 5~~ | READ | method=HEAD | 0",
                 "HTTP/1.1 304 Same~~ | READ | expectStatus=200%2c3xx | 0",
                 "HTTP/1.1 204 None~Connection: close~~ | CLOSE | method=POST | 4",
-                "HTTP/1.1 204 None~~ | CLOSE | method=GET | 4",
                 "HTTP/1.0 200 OK~~hello | CLOSE | expectBody=hello | 4"
             })
     void shouldAcceptEveryFramingAndCountTheReconnects(String response, Then then, String option, long reconnects) {
@@ -76,6 +75,17 @@ class Http1ClientIT {
         assertThat(counters)
                 .containsAllEntriesOf(
                         Map.of("requests", 5L, "reconnects", reconnects, "receivedBytes", 5L * bytes(response).length));
+        assertThat(requests).hasSize(5);
+    }
+
+    /** The close races with the next request. If that was sent first, it is unanswered. */
+    @Test
+    void shouldCountEachUnannouncedCloseOnce() {
+        Map<String, Long> counters = Requests.send(5, serve(bytes("HTTP/1.1 204 None~~"), Then.CLOSE), "connections=1");
+
+        assertThat(RequestOptions.failures(counters)).isEmpty();
+        assertThat(counters.get("reconnects") + counters.getOrDefault("unanswered", 0L))
+                .isEqualTo(4);
         assertThat(requests).hasSize(5);
     }
 
