@@ -65,7 +65,7 @@ public final class ShowCommand implements Callable<Integer> {
             names = "--why",
             paramLabel = "ROW",
             description =
-                    "print a row's bottleneck, trials and forks; ROW is a variant, a transport or part of a benchmark name")
+                    "print a row's bottleneck, interventions and forks; ROW is a variant, a transport or part of a benchmark name")
     private String explainedRow = "";
 
     @Option(

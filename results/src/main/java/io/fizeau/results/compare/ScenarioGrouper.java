@@ -279,7 +279,7 @@ final class ScenarioGrouper {
         }
         final List<Row> plainRows =
                 scenario.stream().filter(other -> !showsEffect(suite, other)).toList();
-        // In a trial of --why, all rows can have the qualifier.
+        // In an intervention of --why, all rows can have the qualifier.
         final List<Row> rows = plainRows.isEmpty() ? scenario : plainRows;
         if (showsEffect(suite, row) && !plainRows.isEmpty()) {
             return rows.stream()

@@ -1,10 +1,10 @@
 package io.fizeau.results.diagnosis;
 
 import io.fizeau.results.run.ForkFinding;
-import io.fizeau.results.run.RemedyTrial;
+import io.fizeau.results.run.Intervention;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.TrialOutcome;
+import io.fizeau.results.run.InterventionOutcome;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -43,13 +43,13 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                         .orElseGet(() -> of(Evidence.of(row, suite, compared))));
     }
 
-    /** Returns the diagnosis of a row, or {@link Bottleneck#UNKNOWN} if the trials of the run have withdrawn it. */
+    /** Returns the diagnosis of a row, or {@link Bottleneck#UNKNOWN} if the interventions of the run have withdrawn it. */
     public static Optional<Diagnosis> of(final Run run, final Row row, final Metric compared) {
-        final List<RemedyTrial> trials = run.trials(row.key()).stream()
-                .filter(trial -> trial.outcome() != TrialOutcome.UNRELATED)
+        final List<Intervention> interventions = run.interventions(row.key()).stream()
+                .filter(intervention -> intervention.outcome() != InterventionOutcome.UNRELATED)
                 .toList();
         final boolean isWithdrawn =
-                !trials.isEmpty() && trials.stream().allMatch(trial -> trial.outcome() == TrialOutcome.NO_GAIN);
+                !interventions.isEmpty() && interventions.stream().allMatch(intervention -> intervention.outcome() == InterventionOutcome.NO_GAIN);
         return of(row, compared)
                 .map(diagnosis -> isWithdrawn
                         ? new Diagnosis(

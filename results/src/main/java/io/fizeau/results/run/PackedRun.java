@@ -93,7 +93,7 @@ public final class PackedRun {
     }
 
     private static boolean isExcluded(final List<RunFile> files, final String name) {
-        final String folder = name.substring(0, name.lastIndexOf('/') + 1); // a trial is a run inside the run
+        final String folder = name.substring(0, name.lastIndexOf('/') + 1); // an intervention is a run inside the run
         final String fileName = name.substring(folder.length());
         return EXCLUDED_FILES.contains(fileName)
                 || (fileName.equals(MERGED_RESULTS)

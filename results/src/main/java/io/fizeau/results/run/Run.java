@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * @param hasManifest false for a JMH JSON file and for a run folder without a manifest.
  * @param rows the rows in order of first execution.
  * @param problems one message per read error; an affected fork is marked as failed with that message as its reason.
- * @param trials the trials of {@code run --why}, in their order.
+ * @param interventions the interventions of {@code run --why}, in their order.
  */
 public record Run(
         Path location,
@@ -23,12 +23,12 @@ public record Run(
         boolean hasManifest,
         List<Row> rows,
         List<String> problems,
-        List<RemedyTrial> trials) {
-    /** Returns the trials of one row, in their order. */
-    public List<RemedyTrial> trials(final RowKey key) {
-        return trials.stream()
-                .filter(trial -> trial.benchmark().equals(key.benchmark())
-                        && trial.params().equals(key.params()))
+        List<Intervention> interventions) {
+    /** Returns the interventions of one row, in their order. */
+    public List<Intervention> interventions(final RowKey key) {
+        return interventions.stream()
+                .filter(intervention -> intervention.benchmark().equals(key.benchmark())
+                        && intervention.params().equals(key.params()))
                 .toList();
     }
 
@@ -48,7 +48,7 @@ public record Run(
                         row.suite()))
                 .filter(row -> !row.forks().isEmpty())
                 .toList();
-        return new Run(location, files, manifest, hasManifest, remaining, problems, trials);
+        return new Run(location, files, manifest, hasManifest, remaining, problems, interventions);
     }
 
     /** Returns the name of the run folder or file. */

@@ -111,8 +111,8 @@ public final class RunReader {
                 problems.add(fork.entry().reason());
             }
         }
-        final List<RemedyTrial> trials = RemedyTrial.readAll(files, problems);
-        return new Run(files.location(), files, manifest, true, rows(rows, manifest), problems, trials);
+        final List<Intervention> interventions = Intervention.readAll(files, problems);
+        return new Run(files.location(), files, manifest, true, rows(rows, manifest), problems, interventions);
     }
 
     private static ForkResult readFork(final RunFiles files, final ForkEntry entry) {

@@ -11,16 +11,16 @@ import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
-import io.fizeau.results.run.RemedyTrial;
+import io.fizeau.results.run.Intervention;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.run.TrialOutcome;
+import io.fizeau.results.run.InterventionOutcome;
 import io.fizeau.results.suite.SuiteColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The bottlenecks of a run as text: their evidence, the cost per message, and the trials of {@code --why}. Stateless. */
+/** The bottlenecks of a run as text: their evidence, the cost per message, and the interventions of {@code --why}. Stateless. */
 final class DiagnosisText {
     static final String HEADING = "limited by";
     static final String LEGEND =
@@ -82,7 +82,7 @@ final class DiagnosisText {
 
     /** Returns the lines of all rows if the run had {@code --why}, and otherwise of those that JVM pauses limit. */
     static List<LabeledText> abridgedLines(final RunEvaluation evaluation) {
-        final boolean isRequested = evaluation.run().files().contains(RemedyTrial.FILE);
+        final boolean isRequested = evaluation.run().files().contains(Intervention.FILE);
         final boolean hasOneScenario = evaluation.scenarios().size() == 1;
         return evaluation.scenarios().stream()
                 .flatMap(scenario -> scenario.members().stream())
@@ -111,7 +111,7 @@ final class DiagnosisText {
                 : member.name();
     }
 
-    /** Returns a row's diagnosis and its trials. The next step can follow, unless a trial has found a remedy. */
+    /** Returns a row's diagnosis and its interventions. The next step can follow, unless an intervention has found a remedy. */
     static List<LabeledText> lines(
             final RunEvaluation evaluation, final Row row, final String name, final boolean hasNextStep) {
         final List<LabeledText> lines = new ArrayList<>();
@@ -119,9 +119,9 @@ final class DiagnosisText {
             lines.add(new LabeledText(
                     "why",
                     name + (diagnosis.bottleneck() == Bottleneck.UNKNOWN ? " has " : " is ") + diagnosis.text()));
-            final List<RemedyTrial> trials = evaluation.run().trials(row.key());
-            trials.forEach(trial -> lines.add(new LabeledText("  with", trial.remedy() + ": " + trial.result())));
-            if (hasNextStep && trials.stream().noneMatch(trial -> trial.outcome() == TrialOutcome.GAIN)) {
+            final List<Intervention> interventions = evaluation.run().interventions(row.key());
+            interventions.forEach(intervention -> lines.add(new LabeledText("  with", intervention.remedy() + ": " + intervention.result())));
+            if (hasNextStep && interventions.stream().noneMatch(intervention -> intervention.outcome() == InterventionOutcome.GAIN)) {
                 lines.add(new LabeledText("  next", diagnosis.nextStep(row)));
             }
         });

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.HistogramLogFixture;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.DisturbanceKind;
-import io.fizeau.results.run.RemedyTrial;
+import io.fizeau.results.run.Intervention;
 import io.fizeau.results.run.TimelineBin;
-import io.fizeau.results.run.TrialOutcome;
+import io.fizeau.results.run.InterventionOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -107,13 +107,13 @@ class TailCauseTest {
 
     @ParameterizedTest
     @CsvSource({"NO_GAIN, true", "UNRELATED, false"})
-    void shouldWithdrawADiagnosisOnlyAfterItsOwnRemedy(TrialOutcome outcome, boolean isWithdrawn) throws IOException {
+    void shouldWithdrawADiagnosisOnlyAfterItsOwnRemedy(InterventionOutcome outcome, boolean isWithdrawn) throws IOException {
         write(DisturbanceKind.SERVER_GC, 140, 140);
-        RemedyTrial trial = new RemedyTrial(RunFolderBuilder.OPEN_LOOP, params("udp"), "a=b", outcome, "same", "why");
+        Intervention intervention = new Intervention(RunFolderBuilder.OPEN_LOOP, params("udp"), "a=b", outcome, "same", "why");
         new ObjectMapper()
                 .writeValue(
-                        folder.resolve(RemedyTrial.FILE).toFile(),
-                        Map.of("schema", RemedyTrial.SCHEMA, "trials", List.of(trial)));
+                        folder.resolve(Intervention.FILE).toFile(),
+                        Map.of("schema", Intervention.SCHEMA, "interventions", List.of(intervention)));
 
         assertThat(show().contains("is withdrawn")).isEqualTo(isWithdrawn);
     }

@@ -311,15 +311,15 @@ class RunEvaluationTest {
     }
 
     @Test
-    void shouldCompareTransportsIfAllRowsHaveASlowSubscriber(@TempDir Path trial) {
+    void shouldCompareTransportsIfAllRowsHaveASlowSubscriber(@TempDir Path intervention) {
         SuiteDescriptor fanOut = StoredSuites.of("io.fizeau.studies.scale.fanout.FanOutBenchmark.published")
                 .orElseThrow();
-        new SuiteRunBuilder(trial)
+        new SuiteRunBuilder(intervention)
                 .row(fanOut, Map.of("transport", "aeron-udp", "slowSubscriber", "700"), 3)
                 .row(fanOut, Map.of("transport", "aeron-udp?fc=max", "slowSubscriber", "700"), 1)
                 .write();
 
-        assertThat(RunEvaluation.of(RunReader.read(trial)).comparisons().get(0))
+        assertThat(RunEvaluation.of(RunReader.read(intervention)).comparisons().get(0))
                 .returns("aeron-udp?fc=max", comparison -> comparison.row().transport())
                 .returns(Verdict.BETTER, MetricComparison::verdict);
     }

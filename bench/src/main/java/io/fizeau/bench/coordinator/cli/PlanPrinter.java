@@ -219,7 +219,7 @@ record PlanPrinter(RunContext context) implements RunListener {
         final String options = Document.joinNonEmpty(
                 "; ",
                 experiment.get(FLAMEGRAPH) ? "flame graphs from " + profiledForks + " extra forks" : "",
-                experiment.get(WHY) ? "up to 3 trials per row afterwards" : "",
+                experiment.get(WHY) ? "up to 3 interventions per row afterwards" : "",
                 experiment.isDefault(METRIC) ? "" : "metrics " + String.join(", ", experiment.get(METRIC)),
                 experiment.has(THRESHOLD) ? "threshold " + THRESHOLD.format(experiment.get(THRESHOLD)) : "",
                 experiment.get(FAIL_ON_REGRESSION) ? "regression gate" : "",

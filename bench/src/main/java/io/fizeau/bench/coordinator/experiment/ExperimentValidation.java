@@ -46,11 +46,11 @@ public final class ExperimentValidation {
                 "cannot be combined with --against or variants: run each variant separately");
         WHY.rejectIf(
                 experiment.get(WHY) && experiment.get(SKIP_TCK),
-                "cannot be combined with --skip-tck: a trial needs valid rows");
+                "cannot be combined with --skip-tck: an intervention needs valid rows");
         WHY.rejectIf(
                 experiment.get(WHY)
                         && (experiment.isRemote() || new ServerLocation(experiment.get(SERVER)).isExternal()),
-                "needs a server that it can restart on this host: 'fizeau show --full' has the diagnosis without trials");
+                "needs a server that it can restart on this host: 'fizeau show --full' has the diagnosis without interventions");
         SWEEP_DURATION.rejectIf(
                 experiment.has(SWEEP_DURATION)
                         && experiment.get(SWEEP_SLO).stream().noneMatch(SloLimit::isTail),

@@ -26,9 +26,9 @@ public final class EtaEstimator {
     private final Map<PlannedRow, Integer> remainingControls = new HashMap<>();
     private final Map<PlannedRow, Integer> remainingProfiles = new HashMap<>();
 
-    // Set by forTrial.
-    private Duration laterTrials = Duration.ZERO;
-    private Duration optionalTrials = Duration.ZERO;
+    // Set by forIntervention.
+    private Duration laterInterventions = Duration.ZERO;
+    private Duration optionalInterventions = Duration.ZERO;
 
     // Written by the events.
     private Duration checkTime;
@@ -65,19 +65,19 @@ public final class EtaEstimator {
     }
 
     /**
-     * Returns the estimate during a trial of this finished run, which includes the later trials.
+     * Returns the estimate during an intervention of this finished run, which includes the later interventions.
      *
-     * @param queue the row of this trial, and of each that may follow. Only the first trial of a row is certain.
+     * @param queue the row of this intervention, and of each that may follow. Only the first intervention of a row is certain.
      */
-    public EtaEstimator forTrial(final Schedule trial, final List<PlannedRow> queue) {
-        final EtaEstimator eta = new EtaEstimator(trial, any -> Duration.ZERO, ExtraWork.NONE, clockNs);
-        trial.rows().forEach(row -> eta.measuredTimes.put(row, forkTime(queue.get(0))));
-        eta.laterTrials = trialTime(queue.stream().distinct().skip(1));
-        eta.optionalTrials = trialTime(queue.stream().skip(1)).minus(eta.laterTrials);
+    public EtaEstimator forIntervention(final Schedule intervention, final List<PlannedRow> queue) {
+        final EtaEstimator eta = new EtaEstimator(intervention, any -> Duration.ZERO, ExtraWork.NONE, clockNs);
+        intervention.rows().forEach(row -> eta.measuredTimes.put(row, forkTime(queue.get(0))));
+        eta.laterInterventions = interventionTime(queue.stream().distinct().skip(1));
+        eta.optionalInterventions = interventionTime(queue.stream().skip(1)).minus(eta.laterInterventions);
         return eta;
     }
 
-    /** Returns the remaining time, as a range if the results decide about further rounds or trials. */
+    /** Returns the remaining time, as a range if the results decide about further rounds or interventions. */
     public String text() {
         final String min = NumberFormats.estimate(minRemaining());
         final String max = NumberFormats.estimate(maxRemaining());
@@ -89,14 +89,14 @@ public final class EtaEstimator {
         return plannedRoundsTime().plus(otherTime());
     }
 
-    /** Returns the time if the rounds go on until the time limit, and all trials are needed. */
+    /** Returns the time if the rounds go on until the time limit, and all interventions are needed. */
     Duration maxRemaining() {
         final Duration roundsTime =
                 finishedRounds == rounds ? Duration.ZERO : Collections.max(List.of(plannedRoundsTime(), timeToLimit()));
         return roundsTime
                 .plus(otherTime())
-                .plus(optionalTrials)
-                .plus(trialTime(schedule.rows().stream()).multipliedBy(extra.maxTrials()));
+                .plus(optionalInterventions)
+                .plus(interventionTime(schedule.rows().stream()).multipliedBy(extra.maxInterventions()));
     }
 
     /** Returns the prefix of a line of progress. */
@@ -169,11 +169,11 @@ public final class EtaEstimator {
     }
 
     private Duration otherTime() {
-        return checkTime.plus(timeOf(remainingProfiles)).plus(laterTrials);
+        return checkTime.plus(timeOf(remainingProfiles)).plus(laterInterventions);
     }
 
-    private Duration trialTime(final Stream<PlannedRow> rows) {
-        return sum(rows.map(this::forkTime)).multipliedBy(extra.trialForks());
+    private Duration interventionTime(final Stream<PlannedRow> rows) {
+        return sum(rows.map(this::forkTime)).multipliedBy(extra.interventionForks());
     }
 
     private Duration timeOf(final Map<PlannedRow, Integer> forks) {

@@ -129,9 +129,9 @@ public final class Pipeline {
                 source.checkTime(),
                 plan.experiment().get(FLAMEGRAPH) ? ProfileRunner.ROUNDS : 0,
                 plan.experiment().get(WHY)
-                        ? 2 * RemedyTrials.rounds(plan.schedule().rounds())
+                        ? 2 * Interventions.rounds(plan.schedule().rounds())
                         : 0,
-                Remedy.MAX_TRIALS);
+                Remedy.MAX_INTERVENTIONS);
         return new EtaEstimator(plan.schedule(), plan::timeLimit, extra, System::nanoTime);
     }
 
@@ -166,27 +166,27 @@ public final class Pipeline {
         }
     }
 
-    /** Runs the trials of {@code --why}, and returns whether all of them are complete. */
+    /** Runs the interventions of {@code --why}, and returns whether all of them are complete. */
     private boolean tryRemedies(
             final Plan plan,
             final BenchmarkSource source,
             final RunFolder folder,
             final EtaEstimator eta,
             final GracefulShutdown shutdown) {
-        final TrialRunner runTrial = (trial, title, queue) -> {
-            context.out().println("Trial: " + title);
-            source.prepare(trial);
+        final InterventionRunner runIntervention = (intervention, title, queue) -> {
+            context.out().println("Intervention: " + title);
+            source.prepare(intervention);
             return measure(
-                            trial,
+                            intervention,
                             source,
-                            folder.path().resolve(RemedyTrials.DIRECTORY),
+                            folder.path().resolve(Interventions.DIRECTORY),
                             () -> ProgressListeners.create(
-                                    context.settings().terminal(), eta.forTrial(trial.schedule(), queue)),
+                                    context.settings().terminal(), eta.forIntervention(intervention.schedule(), queue)),
                             shutdown)
                     .filter(run -> run.outcome().isComplete())
                     .map(MeasuredRun::folder);
         };
-        return new RemedyTrials(plan, (SuitePlan) plan.rows(), folder, runTrial).run();
+        return new Interventions(plan, (SuitePlan) plan.rows(), folder, runIntervention).run();
     }
 
     private BenchmarkSource resolve(final Experiment experiment, final HostCapabilities host) {

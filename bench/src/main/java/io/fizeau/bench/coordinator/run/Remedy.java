@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  * @param testsDiagnosis whether it follows from the bottleneck, and not from a setting that no counter can blame.
  */
 record Remedy(String text, Map<String, String> params, boolean testsDiagnosis) {
-    private static final int MAX_DIAGNOSIS_TRIALS = 2;
-    static final int MAX_TRIALS = MAX_DIAGNOSIS_TRIALS + 1;
+    private static final int MAX_DIAGNOSIS_INTERVENTIONS = 2;
+    static final int MAX_INTERVENTIONS = MAX_DIAGNOSIS_INTERVENTIONS + 1;
 
     /** What a transport's header may take of a fragment. */
     private static final int FRAGMENT_HEADER_BYTES = 32;
@@ -73,7 +73,7 @@ record Remedy(String text, Map<String, String> params, boolean testsDiagnosis) {
                         declared(transport, effective, Relief.COALESCING), largerFragments(row, transport, effective))
                 .limit(1)
                 .map(remedy -> new Remedy(remedy.text, remedy.params, false));
-        return Stream.concat(remedies.distinct().limit(MAX_DIAGNOSIS_TRIALS), ofSettings)
+        return Stream.concat(remedies.distinct().limit(MAX_DIAGNOSIS_INTERVENTIONS), ofSettings)
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.run.RemedyTrial;
+import io.fizeau.results.run.Intervention;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -239,9 +239,9 @@ public final class RunFolder {
         writeAtomically(EXPERIMENT_FILE, redaction.redactText(yaml));
     }
 
-    /** Writes the trials of {@code --why} so far. */
-    public void writeTrials(final List<RemedyTrial> trials) {
-        writeObject(RemedyTrial.FILE, Map.of("schema", RemedyTrial.SCHEMA, "trials", trials));
+    /** Writes the interventions of {@code --why} so far. */
+    public void writeInterventions(final List<Intervention> interventions) {
+        writeObject(Intervention.FILE, Map.of("schema", Intervention.SCHEMA, "interventions", interventions));
     }
 
     /** Writes the current state of the manifest. */

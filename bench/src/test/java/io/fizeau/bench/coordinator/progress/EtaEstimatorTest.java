@@ -36,13 +36,13 @@ class EtaEstimatorTest {
     }
 
     @Test
-    void shouldIncludeChecksProfilesAndTrials() {
+    void shouldIncludeChecksProfilesAndInterventions() {
         EtaEstimator eta = estimator(0, new ExtraWork(Duration.ofSeconds(20), 3, 2, 2));
         assertThat(eta.text()).isEqualTo("45 s to 65 s");
 
         run(eta, 4, SHORT, LONG);
         assertThat(eta.text()).isEqualTo("16 s to 32 s");
-        assertThat(eta.forTrial(SCHEDULE, List.of(SHORT, SHORT, LONG, LONG)).text())
+        assertThat(eta.forIntervention(SCHEDULE, List.of(SHORT, SHORT, LONG, LONG)).text())
                 .isEqualTo("12 s to 20 s");
     }
 

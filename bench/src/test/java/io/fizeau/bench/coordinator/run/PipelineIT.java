@@ -93,7 +93,7 @@ class PipelineIT {
                 "970 | has no clear bottleneck | no relevant gain",
                 "1000 | has no clear bottleneck | no relevant gain"
             })
-    void shouldConfirmOrWithdrawADiagnosisByATrial(double batchedNs, String bottleneck, String trial) {
+    void shouldConfirmOrWithdrawADiagnosisByAnIntervention(double batchedNs, String bottleneck, String intervention) {
         forks.timeNs = row -> row.name().contains("batched") ? batchedNs : 1_000;
         forks.counters = row -> Map.of(
                 Counter.CLIENT_BUSY,
@@ -113,7 +113,7 @@ class PipelineIT {
                 .with(WHY, true)
                 .withJmh(List.of("-p", "sends=each"));
 
-        assertThat(run(experiment, ExitStatus.OK)).contains("inproc " + bottleneck, "sends=batched: " + trial);
+        assertThat(run(experiment, ExitStatus.OK)).contains("inproc " + bottleneck, "sends=batched: " + intervention);
     }
 
     @Test

@@ -39,7 +39,7 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
     private static final Pattern ESTIMATE = Pattern.compile("forks?, about (?:(\\d+) min)? ?(?:(\\d+) s)? in total");
 
     static CommandResult of(Path directory, String commandLine) throws IOException, InterruptedException {
-        // A trial needs valid rows.
+        // An intervention needs valid rows.
         return withTck(
                 directory, commandLine.contains("--why") ? commandLine : commandLine.replaceFirst(" ", " --skip-tck "));
     }

@@ -18,12 +18,12 @@ import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.run.RemedyTrial;
+import io.fizeau.results.run.Intervention;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
-import io.fizeau.results.run.TrialOutcome;
+import io.fizeau.results.run.InterventionOutcome;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
@@ -35,9 +35,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The trials of {@code --why}. Each is an ordinary run of two rows, in a subfolder of the run that it explains. Not thread-safe. */
-final class RemedyTrials {
-    /** The folder of the trials. */
+/** The interventions of {@code --why}. Each is an ordinary run of two rows, in a subfolder of the run that it explains. Not thread-safe. */
+final class Interventions {
+    /** The folder of the interventions. */
     static final String DIRECTORY = "why";
 
     /** A bottleneck whose removal gains less than this was not the limit. */
@@ -46,11 +46,11 @@ final class RemedyTrials {
     private final Plan plan;
     private final SuitePlan rows;
     private final RunFolder folder;
-    private final TrialRunner pipeline;
-    private final List<RemedyTrial> trials = new ArrayList<>();
+    private final InterventionRunner pipeline;
+    private final List<Intervention> interventions = new ArrayList<>();
 
-    /** Prepares the trials of a complete run. */
-    RemedyTrials(final Plan plan, final SuitePlan rows, final RunFolder folder, final TrialRunner pipeline) {
+    /** Prepares the interventions of a complete run. */
+    Interventions(final Plan plan, final SuitePlan rows, final RunFolder folder, final InterventionRunner pipeline) {
         this.plan = plan;
         this.rows = rows;
         this.folder = folder;
@@ -59,7 +59,7 @@ final class RemedyTrials {
 
     /** Tries the remedies of each row until one helps, and stores each result at once. Returns false if it was interrupted. */
     boolean run() {
-        folder.writeTrials(trials);
+        folder.writeInterventions(interventions);
         final Run run = folder.reader().readResult();
         final RunEvaluation evaluation = RunEvaluation.of(run);
         final List<PlannedRow> queue = new ArrayList<>();
@@ -77,11 +77,11 @@ final class RemedyTrials {
                 if (measured.isEmpty()) {
                     return false;
                 }
-                final RemedyTrial trial =
+                final Intervention intervention =
                         summarize(key, bottleneck(evaluation, run.row(key).orElseThrow()), remedy, measured.get());
-                trials.add(trial);
-                folder.writeTrials(trials);
-                if (trial.outcome() == TrialOutcome.GAIN) {
+                interventions.add(intervention);
+                folder.writeInterventions(interventions);
+                if (intervention.outcome() == InterventionOutcome.GAIN) {
                     queue.removeIf(planned::equals);
                     break;
                 }
@@ -102,7 +102,7 @@ final class RemedyTrials {
         return evaluation.diagnosis(row).map(Diagnosis::bottleneck).orElse(Bottleneck.UNKNOWN);
     }
 
-    /** Returns the rounds of a trial, given those of its row. */
+    /** Returns the rounds of an intervention, given those of its row. */
     static int rounds(final int rowRounds) {
         return Math.max(Verdict.MIN_ROUNDS, rowRounds);
     }
@@ -110,16 +110,16 @@ final class RemedyTrials {
     private Plan plan(final PlannedRow row, final Remedy remedy) {
         final int rounds = rounds(row.rounds());
         return new Plan(
-                plan.experiment().without(FLAMEGRAPH, PCAP).with(LABEL, "trial"),
+                plan.experiment().without(FLAMEGRAPH, PCAP).with(LABEL, "intervention"),
                 plan.host(),
                 new RoundPolicy(rounds, Optional.empty(), plan.policy().isSliced()),
                 rows.paired(row, remedy.params(), rounds),
                 new RunChecks(List.of(), 0, false, false));
     }
 
-    private RemedyTrial summarize(
-            final RowKey key, final Bottleneck bottleneck, final Remedy remedy, final RunFolder trialFolder) {
-        final RunEvaluation evaluation = RunEvaluation.of(trialFolder.reader().readResult());
+    private Intervention summarize(
+            final RowKey key, final Bottleneck bottleneck, final Remedy remedy, final RunFolder interventionFolder) {
+        final RunEvaluation evaluation = RunEvaluation.of(interventionFolder.reader().readResult());
         final Scenario scenario = evaluation.scenario(key);
         final ScenarioMember changed = scenario.members().stream()
                 .filter(member -> !member.key().equals(key))
@@ -130,7 +130,7 @@ final class RemedyTrials {
                 Diagnosis.of(changed.row(), metric).orElseThrow().bottleneck();
         final Optional<MetricComparison> comparison = evaluation.comparison(changed, metric);
         final Validity validity = evaluation.validity(changed);
-        final TrialOutcome outcome;
+        final InterventionOutcome outcome;
         final String text;
         if (validity.isValid()
                 && evaluation
@@ -138,16 +138,16 @@ final class RemedyTrials {
                         .firstReason()
                         .filter(reason -> reason.kind().equals(FindingKind.SATURATED))
                         .isPresent()) {
-            outcome = TrialOutcome.GAIN;
+            outcome = InterventionOutcome.GAIN;
             text = "no longer saturated";
         } else if (validity.isValid()
                 && comparison.filter(found -> found.verdict().isTested()).isPresent()) {
             outcome = outcome(comparison.get(), next != bottleneck && next != Bottleneck.UNKNOWN);
-            text = (outcome == TrialOutcome.NO_GAIN ? "no relevant gain, " : "")
+            text = (outcome == InterventionOutcome.NO_GAIN ? "no relevant gain, " : "")
                     + (metric.equals(Metrics.P99) ? "p99 " : "")
                     + comparison.get().outcomeText();
         } else {
-            outcome = TrialOutcome.UNDECIDED;
+            outcome = InterventionOutcome.UNDECIDED;
             text = "no verdict"
                     + validity.firstReason()
                             .map(Finding::text)
@@ -156,23 +156,23 @@ final class RemedyTrials {
                             .orElse("");
         }
 
-        return new RemedyTrial(
+        return new Intervention(
                 key.benchmark(),
                 key.params(),
                 remedy.text(),
-                remedy.testsDiagnosis() || outcome == TrialOutcome.GAIN ? outcome : TrialOutcome.UNRELATED,
-                text + (outcome == TrialOutcome.GAIN ? nextText(bottleneck, next) : "") + gapsText(changed.row()),
-                folder.path().relativize(trialFolder.path()).toString());
+                remedy.testsDiagnosis() || outcome == InterventionOutcome.GAIN ? outcome : InterventionOutcome.UNRELATED,
+                text + (outcome == InterventionOutcome.GAIN ? nextText(bottleneck, next) : "") + gapsText(changed.row()),
+                folder.path().relativize(interventionFolder.path()).toString());
     }
 
     /** Of the bottlenecks that have a remedy, only loss is about the tail. Another setting may also help only the tail. */
     private static Metric judgedMetric(
-            final RunEvaluation trial, final ScenarioMember changed, final Bottleneck bottleneck, final Remedy remedy) {
-        final Scenario scenario = trial.scenario(changed.key());
-        final Metric lead = trial.leadMetric(scenario);
+            final RunEvaluation intervention, final ScenarioMember changed, final Bottleneck bottleneck, final Remedy remedy) {
+        final Scenario scenario = intervention.scenario(changed.key());
+        final Metric lead = intervention.leadMetric(scenario);
         final boolean isAboutLead = remedy.testsDiagnosis()
                 ? bottleneck == Bottleneck.LOSS
-                : trial.comparison(changed, lead)
+                : intervention.comparison(changed, lead)
                         .filter(comparison -> comparison.verdict() == Verdict.BETTER)
                         .isPresent();
         return isAboutLead || !scenario.suite().messageLatency() ? lead : Metrics.P50;
@@ -197,13 +197,13 @@ final class RemedyTrials {
     }
 
     /** A small gain confirms a diagnosis only if it ends at the next bottleneck. */
-    private static TrialOutcome outcome(final MetricComparison comparison, final boolean hasMoved) {
+    private static InterventionOutcome outcome(final MetricComparison comparison, final boolean hasMoved) {
         final double highestGain = comparison.metric().better() == MetricDirection.HIGHER
                 ? comparison.ratio().high()
                 : 1 / comparison.ratio().low();
         if (comparison.verdict() == Verdict.BETTER && (highestGain >= MIN_GAIN || hasMoved)) {
-            return TrialOutcome.GAIN;
+            return InterventionOutcome.GAIN;
         }
-        return highestGain < MIN_GAIN ? TrialOutcome.NO_GAIN : TrialOutcome.UNDECIDED;
+        return highestGain < MIN_GAIN ? InterventionOutcome.NO_GAIN : InterventionOutcome.UNDECIDED;
     }
 }

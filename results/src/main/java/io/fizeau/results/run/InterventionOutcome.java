@@ -1,7 +1,7 @@
 package io.fizeau.results.run;
 
-/** What a {@link RemedyTrial} says about a diagnosis. */
-public enum TrialOutcome {
+/** What a {@link Intervention} says about a diagnosis. */
+public enum InterventionOutcome {
     /** The remedy helped significantly, which confirms the diagnosis. */
     GAIN,
     /** The confidence interval excludes a gain that matters. */

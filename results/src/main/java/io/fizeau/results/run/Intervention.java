@@ -14,29 +14,29 @@ import java.util.stream.Stream;
  * @param result the comparison in words.
  * @param folder the complete run, relative to the run of the row.
  */
-public record RemedyTrial(
+public record Intervention(
         String benchmark,
         Map<String, String> params,
         String remedy,
-        TrialOutcome outcome,
+        InterventionOutcome outcome,
         String result,
         String folder) {
     /** The file in a run folder. It exists if the run had {@code --why}. */
     public static final String FILE = "why.json";
 
-    /** The schema of that file, whose array {@code trials} has these records. */
-    public static final String SCHEMA = "fizeau.trials/1";
+    /** The schema of that file, whose array {@code interventions} has these records. */
+    public static final String SCHEMA = "fizeau.interventions/1";
 
-    /** Reads the trials of a run. A damaged file adds a message to the problems, and leaves the measurements readable. */
-    static List<RemedyTrial> readAll(final RunFiles files, final List<String> problems) {
+    /** Reads the interventions of a run. A damaged file adds a message to the problems, and leaves the measurements readable. */
+    static List<Intervention> readAll(final RunFiles files, final List<String> problems) {
         if (!files.contains(FILE)) {
             return List.of();
         }
         try {
             return JsonFile.read(files.file(FILE), SCHEMA)
-                    .path("trials")
+                    .path("interventions")
                     .valueStream()
-                    .map(RemedyTrial::read)
+                    .map(Intervention::read)
                     .toList();
         } catch (final ResultsException e) {
             problems.add(String.valueOf(e.getMessage()));
@@ -44,15 +44,15 @@ public record RemedyTrial(
         }
     }
 
-    private static RemedyTrial read(final JsonNode json) {
-        return new RemedyTrial(
+    private static Intervention read(final JsonNode json) {
+        return new Intervention(
                 JsonFile.text(json, "benchmark"),
                 JsonFile.textMap(json.path("params")),
                 JsonFile.text(json, "remedy"),
-                Stream.of(TrialOutcome.values())
+                Stream.of(InterventionOutcome.values())
                         .filter(value -> value.name().equals(JsonFile.text(json, "outcome")))
                         .findFirst()
-                        .orElse(TrialOutcome.UNDECIDED),
+                        .orElse(InterventionOutcome.UNDECIDED),
                 JsonFile.text(json, "result"),
                 JsonFile.text(json, "folder"));
     }
