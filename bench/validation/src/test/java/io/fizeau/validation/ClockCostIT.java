@@ -49,7 +49,7 @@ class ClockCostIT extends KnownAnswers {
     private List<KnownAnswerOutcome> measure() throws Exception {
         final DoubleSummaryStatistics loopNs = sampleJavaLoopNs();
         final double benchmarkNs =
-                minScore(runOnce("--suites BaselineBenchmark.clockCost", "-wi 1 -w 500ms -i 300 -r 2ms")
+                minScore(runOnce("--suites HandWrittenBenchmark.clockCost", "-wi 1 -w 500ms -i 300 -r 2ms")
                         .onlyFork());
         loopNs.combine(sampleJavaLoopNs());
         return List.of(Expectation.betweenWithinPercent(loopNs.getMin(), loopNs.getMax(), TOLERANCE_PERCENT, "ns")

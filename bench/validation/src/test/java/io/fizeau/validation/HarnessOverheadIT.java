@@ -7,7 +7,7 @@ import io.fizeau.results.metric.ForkMetric;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.stats.Summary;
-import io.fizeau.validation.baseline.BaselineBenchmark;
+import io.fizeau.validation.handwritten.HandWrittenBenchmark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,14 +19,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares the costs of the harness with code that bypasses it; see {@code docs/methodology/baselines.md}. */
+/** Compares the costs of the harness with code that bypasses it; see {@code docs/accuracy.md}. */
 class HarnessOverheadIT extends KnownAnswers {
     private static final String VARIANTS = """
             variants:
               hand-written: {}
               spi:
                 jvmArgs: -D%s=true
-            """.formatted(BaselineBenchmark.THROUGH_SPI_PROPERTY);
+            """.formatted(HandWrittenBenchmark.THROUGH_SPI_PROPERTY);
 
     private static final int CLOCK_READS_PER_MESSAGE = 4;
 
@@ -46,8 +46,8 @@ class HarnessOverheadIT extends KnownAnswers {
     @Test
     void shouldRecordAMessageInLessTimeThanItsClockReadsTake() throws Exception {
         verify(() -> {
-            final Map<String, Double> timesNs = minTimesNs("RecordingBenchmark,BaselineBenchmark.clockCost", "");
-            final double clockNs = timesNs.remove("BaselineBenchmark.clockCost");
+            final Map<String, Double> timesNs = minTimesNs("RecordingBenchmark,HandWrittenBenchmark.clockCost", "");
+            final double clockNs = timesNs.remove("HandWrittenBenchmark.clockCost");
             return timesNs.entrySet().stream()
                     .map(time -> Expectation.between(0, CLOCK_READS_PER_MESSAGE * clockNs, 0, "ns")
                             .withSensitivity(StallSensitivity.ROBUST)
@@ -77,7 +77,7 @@ class HarnessOverheadIT extends KnownAnswers {
             throws Exception {
         final Path variants = Files.writeString(home.resolve("variants.yaml"), VARIANTS);
         final KnownAnswerRun run = run(
-                "--rounds 4 -- BaselineBenchmark." + selection + " -wi 1 -w 2s -i 1 -r 1s",
+                "--rounds 4 -- HandWrittenBenchmark." + selection + " -wi 1 -w 2s -i 1 -r 1s",
                 System.getProperty("java.class.path"),
                 variants.toString());
         final double[][] values = ForkMetrics.valuesByRound(
