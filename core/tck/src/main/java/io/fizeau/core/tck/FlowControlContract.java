@@ -59,7 +59,7 @@ interface FlowControlContract extends ContractContext {
         flood.run(() -> endpoint.retries() > 0);
         isPaused.set(false);
         final long sent = flood.finish();
-        client.await(sent + " echoes", endpoint, () -> endpoint.delivered() >= sent);
+        client.awaitDelivered(sent + " echoes", endpoint, sent);
         assertEquals("", server.stats().violations());
         assertEquals(sent, endpoint.delivered());
     }
@@ -83,7 +83,7 @@ interface FlowControlContract extends ContractContext {
                 client.roundTrip(endpoint, length, TckCommand.RETRY_THEN_ECHO); // it may drop messages during a retry
             }
         }
-        client.await(count + " echoes, each retried on both sides", endpoint, () -> endpoint.delivered() >= count);
+        client.awaitDelivered(count + " echoes, each retried on both sides", endpoint, count);
         assertEquals("", server.stats().violations());
         final long retries = (long) count * TckEndpoint.RETRIES;
         assertTrue(fixture().isClientOnly() || server.stats().retries() >= retries, "too few deliveries after RETRY");

@@ -186,7 +186,7 @@ interface MessageContract extends ContractContext {
         for (int i = 0; i < 100; i++) {
             client.send(endpoint, 40, TckCommand.ECHO);
         }
-        client.await("echoes that were batched in callbacks", endpoint, () -> endpoint.delivered() >= expected);
+        client.awaitDelivered("echoes that were batched in callbacks", endpoint, expected);
     }
 
     @ParameterizedTest(name = DISPLAY_NAME)

@@ -56,7 +56,7 @@ interface MultiConnectionContract extends ContractContext {
             }
         }
         for (final TckEndpoint endpoint : endpoints) {
-            client.await(rounds + " echoes on each connection", endpoint, () -> endpoint.delivered() >= rounds);
+            client.awaitDelivered(rounds + " echoes on each connection", endpoint, rounds);
         }
         if (fixture().isClientOnly()) {
             return;

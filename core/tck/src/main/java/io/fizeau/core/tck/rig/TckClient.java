@@ -163,6 +163,12 @@ public final class TckClient implements AutoCloseable {
         await(description, timeoutNs, endpoint, condition);
     }
 
+    /** Flushes and polls until an endpoint has a total number of messages. Each restarts the timeout, so a slow host cannot fail a test. */
+    public void awaitDelivered(final String description, final TckEndpoint endpoint, final long count) {
+        flush(endpoint);
+        awaitWithoutFlush(description, endpoint, true, () -> endpoint.delivered() >= count);
+    }
+
     /**
      * Flushes and polls until this client's callbacks make a condition true.
      *
