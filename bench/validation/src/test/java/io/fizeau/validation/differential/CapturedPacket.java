@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  *
  * @param position identifies the data within its stream; empty for a control packet of TCP or Aeron.
  * @param payloadBytes the TCP or UDP payload.
+ * @param ackRttMs the time since the TCP segment that this packet acknowledges; NaN if it acknowledges none.
  */
 record CapturedPacket(
         double timeMs,
@@ -24,7 +25,8 @@ record CapturedPacket(
         String destination,
         String position,
         int payloadBytes,
-        boolean isNak) {
+        boolean isNak,
+        double ackRttMs) {
     private static final List<String> FIELDS = List.of(
             "frame.time_relative",
             "frame.comment",
@@ -35,7 +37,8 @@ record CapturedPacket(
             "tcp.len",
             "udp.length",
             "udp.payload",
-            "aeron.nak.term_offset");
+            "aeron.nak.term_offset",
+            "tcp.analysis.ack_rtt");
 
     static List<CapturedPacket> read(Path folder) throws Exception {
         try (Stream<Path> captures = Files.list(folder.resolve("pcap"))) {
@@ -75,7 +78,8 @@ record CapturedPacket(
                 fields[3],
                 position,
                 bytes,
-                !fields[9].isEmpty());
+                !fields[9].isEmpty(),
+                fields[10].isEmpty() ? Double.NaN : 1e3 * Double.parseDouble(fields[10]));
     }
 
     boolean isData() {

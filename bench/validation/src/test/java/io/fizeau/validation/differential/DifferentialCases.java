@@ -2,7 +2,9 @@ package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.stats.RatioEstimate;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -13,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.StandardDeviation;
 import org.apache.commons.statistics.distribution.TDistribution;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -21,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /**
- * The base class of the tests that compare one quantity with an independent reference. A case that passes is right, one that
- * fails is wrong, and one that is aborted was refused: Fizeau or the reference has no usable value.
+ * The base class of the tests that compare one quantity with an independent reference. A case that passes is right, and one
+ * that fails is wrong. An aborted case is refused if Fizeau reports no usable value, and undecided if noise could hide an error of 25%.
  *
  * <p>The environment variable {@code FIZEAU_SEED} repeats a draw. {@code FIZEAU_CASE} selects cases by their names, separated
  * by commas; it may also name numbers beyond the default cases.
@@ -34,6 +37,7 @@ abstract class DifferentialCases {
             Long.parseLong(System.getenv().getOrDefault("FIZEAU_SEED", "" + new SplittableRandom().nextInt(1_000_000)));
 
     private static final int REFERENCE_RUNS = 5;
+    private static final double MAX_HIDDEN_ERROR = 0.25;
 
     /** Every transport streams more than twice this many messages per second on loopback. */
     private static final double LOW_MESSAGE_RATE = 50_000;
@@ -41,7 +45,17 @@ abstract class DifferentialCases {
     @TempDir
     Path home;
 
-    private int refusedCount;
+    private final Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
+
+    /** Set during a case. The case goes on, because a later assertion can still find it wrong. */
+    private boolean isUndecided;
+
+    private enum Outcome {
+        RIGHT,
+        WRONG,
+        REFUSED,
+        UNDECIDED
+    }
 
     /** Returns the cases that once gave wrong results, by name. */
     abstract Map<String, Executable> fixedCases();
@@ -68,7 +82,13 @@ abstract class DifferentialCases {
         return names.map(name -> DynamicTest.dynamicTest(name, () -> check(name)));
     }
 
-    private void check(String name) throws Throwable {
+    @AfterEach
+    void printCounts() {
+        System.out.printf("%n%s: %s%n", getClass().getSimpleName(), counts);
+    }
+
+    final void check(String name) throws Throwable {
+        isUndecided = false;
         System.out.printf("%n%s FIZEAU_SEED=%d FIZEAU_CASE=%s%n", getClass().getSimpleName(), SEED, name);
         try {
             if (name.matches("\\d+")) {
@@ -79,15 +99,25 @@ abstract class DifferentialCases {
                 assertThat(fixedCases()).containsKey(name);
                 fixedCases().get(name).execute();
             }
-            System.out.println("  right");
         } catch (TestAbortedException e) {
             System.out.println("  " + e.getMessage());
-            assertThat(++refusedCount).as("refused cases").isLessThanOrEqualTo(maxRefusedCount());
+            assertThat(count(Outcome.REFUSED)).as("refused cases").isLessThanOrEqualTo(maxRefusedCount());
             throw e;
         } catch (AssertionError e) {
-            System.out.println("  WRONG: " + e.getMessage());
+            System.out.println("  " + e.getMessage());
+            count(Outcome.WRONG);
             throw e;
         }
+        count(isUndecided ? Outcome.UNDECIDED : Outcome.RIGHT);
+        if (isUndecided) {
+            throw new TestAbortedException("undecided: noise could hide an error of 25%");
+        }
+    }
+
+    /** Prints the outcome of a case, and returns how many have had it. */
+    private int count(Outcome outcome) {
+        System.out.println("  " + outcome);
+        return counts.merge(outcome, 1, Integer::sum);
     }
 
     /** Runs one round of a command line, in which {@code %s} stands for a value. */
@@ -121,10 +151,11 @@ abstract class DifferentialCases {
 
     /**
      * Asserts that a value is near that of a reference run, or else within the 99% prediction interval of several.
+     * In the second case, a wide interval leaves the case undecided.
      *
      * @param tolerance returns the allowed difference from a reference value.
      */
-    static void assertNearOrWithinSpread(
+    final void assertNearOrWithinSpread(
             double measured, IntToDoubleFunction referenceRun, DoubleUnaryOperator tolerance) {
         double[] references = new double[REFERENCE_RUNS];
         references[0] = referenceRun.applyAsDouble(0);
@@ -143,11 +174,21 @@ abstract class DifferentialCases {
                     * StandardDeviation.of(references).getAsDouble()
                     * Math.sqrt(1 + 1.0 / REFERENCE_RUNS);
             allowed = Math.max(tolerance.applyAsDouble(centre), spread);
+            requirePrecision((measured - spread) / centre, (measured + spread) / centre);
         }
         assertBetween(measured, centre - allowed, centre + allowed);
-        if (allowed >= centre) {
-            CommandResult.refuse("the reference varies so much that even zero would be right");
-        }
+    }
+
+    /** Asserts that the confidence interval of a ratio to the reference overlaps 0.9 to 1.1. A wide one leaves the case undecided. */
+    final void assertNearOne(RatioEstimate ratio) {
+        requirePrecision(ratio.low(), ratio.high());
+        assertThat(ratio.low()).isLessThanOrEqualTo(1.1);
+        assertThat(ratio.high()).isGreaterThanOrEqualTo(0.9);
+    }
+
+    private void requirePrecision(double lowRatio, double highRatio) {
+        System.out.println("  ratio to the reference: " + text(lowRatio) + " to " + text(highRatio));
+        isUndecided |= !(lowRatio > 1 - MAX_HIDDEN_ERROR && highRatio < 1 + MAX_HIDDEN_ERROR);
     }
 
     private static String text(double value) {

@@ -1,13 +1,16 @@
 package io.fizeau.validation.differential;
 
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 
-/** Compares the share of one of two CUBIC flows with that of one of two {@code iperf3} flows. */
+/** Compares the share of one of two CUBIC flows with that of one of two {@code iperf3} flows, and their queueing delay with the capture. */
 @Tag("share")
 class FlowShareIT extends DifferentialCases {
+    private static final String CLIENT = "10.88.0.1";
+
     @Override
     Map<String, Executable> fixedCases() {
         return Map.of("long-link", () -> check("tcp-nio", 8192, new DrawnLink(50_000, 50_000, 625 << 10, 0)));
@@ -15,11 +18,16 @@ class FlowShareIT extends DifferentialCases {
 
     @Override
     int drawnCaseCount() {
-        return 4;
+        return 6;
     }
 
     @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
+        if (number % 3 == 0) {
+            checkQueueingDelay(
+                    DrawnLink.draw(random, 60, 10, 0.5)); // slow enough for the capture to hold the measurement
+            return;
+        }
         String transport = number % 2 == 0 ? "tcp-blocking" : "tcp-nio";
         DrawnLink link;
         int messageBytes;
@@ -44,5 +52,22 @@ class FlowShareIT extends DifferentialCases {
                 },
                 reference -> 10);
         result.assertEstimate();
+    }
+
+    /** A packet is captured as it enters the link. So the time until its ACK is the queueing delay plus one propagation delay. */
+    private void checkQueueingDelay(DrawnLink link) throws Exception {
+        CommandResult result =
+                fizeau("run --suites competing --transports tcp-nio --pcap --impair %s -- -p maxExtension=0s", link);
+        List<CapturedPacket> packets = CapturedPacket.read(result.folder());
+        double startMs = packets.get(packets.size() - 1).timeMs() - 1e3 * result.seconds("measurementTime");
+        double expectedMs = packets.stream()
+                        .filter(packet -> packet.timeMs() >= startMs
+                                && packet.destination().equals(CLIENT))
+                        .mapToDouble(CapturedPacket::ackRttMs)
+                        .filter(Double::isFinite)
+                        .average()
+                        .orElseThrow()
+                - link.delayUs() / 1e3;
+        assertBetween(result.value("competing:queueingDelay") / 1e6, 0.9 * expectedMs, 1.1 * expectedMs);
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.function.Executable;
 /** Checks the measurement of HTTP servers against {@code wrk}, and against servers with a known service time. */
 @Tag("http")
 class HttpServerIT extends DifferentialCases {
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 5;
     private static final int CONNECTIONS = 10;
     private static final Path EXAMPLES = Path.of("../docs/examples").toAbsolutePath();
 

@@ -34,7 +34,7 @@ record JmhProject(Path home, String classPath) {
                         .collect(Collectors.joining(":")));
     }
 
-    /** Compiles a class of the documented cases. The libraries are shaded into its jar, and JMH follows that on the class path. */
+    /** Compiles a class of {@code jmh-cases}. The libraries are shaded into its jar, and JMH follows that on the class path. */
     static JmhProject compile(Path home, String name, boolean isNew, String jmhVersion, String... libraries)
             throws Exception {
         Path classes = Files.createTempDirectory(home, "classes");
@@ -50,7 +50,7 @@ record JmhProject(Path home, String classPath) {
                 "package cases; class Side { static final boolean NEW = " + isNew + "; }");
         execute(
                 home,
-                "%s -processorpath %s -cp %s:%s -d %s %s ../docs/methodology/jmh-cases/%s.java"
+                "%s -processorpath %s -cp %s:%s -d %s %s validation/jmh-cases/%s.java"
                         .formatted(tool("javac"), jmh, classes, jmh, classes, side, name));
         execute(home, "%s cf %s.jar -C %s .".formatted(tool("jar"), classes, classes));
         return new JmhProject(home, classes + ".jar:" + jmh);

@@ -20,7 +20,6 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
@@ -34,7 +33,7 @@ class JmhScoreIT extends DifferentialCases {
     private static final String JMH = "1.37";
     private static final String ITERATIONS = " -wi 2 -w 300ms -i 2 -r 300ms";
     private static final String DOUBLES = "ch.randelshofer:fastdoubleparser:0.9.0";
-    private static final int FORKS = 5;
+    private static final int FORKS = 12;
 
     /** These samples fail on purpose, or wait for JMH's timeout. */
     private static final String BROKEN_SAMPLES = "_0[56]_.*Wrong,_30_";
@@ -43,7 +42,7 @@ class JmhScoreIT extends DifferentialCases {
 
     @Override
     int drawnCaseCount() {
-        return 8;
+        return 4;
     }
 
     @Override
@@ -96,8 +95,8 @@ class JmhScoreIT extends DifferentialCases {
         checkScore(samples, arguments.toString());
     }
 
-    /** A score is wrong if the 99% interval of its ratio to JMH's lies wholly outside 0.9 to 1.1. The tools alternate. */
-    private static void checkScore(JmhProject project, String arguments) throws Exception {
+    /** Alternates the tools, and checks the 99% interval of the ratio of their scores. */
+    private void checkScore(JmhProject project, String arguments) throws Exception {
         System.out.println("  " + arguments);
         double[] plain = new double[FORKS];
         double[] own = new double[FORKS];
@@ -111,11 +110,7 @@ class JmhScoreIT extends DifferentialCases {
                                     + reference.path("mode").asText()),
                     "candidate");
         }
-        RatioEstimate ratio = RatioEstimate.paired(plain, own).withConfidence(0.99);
-        System.out.printf(
-                Locale.ROOT, "  ratio to JMH %.2f (%.2f to %.2f)%n", ratio.ratio(), ratio.low(), ratio.high());
-        assertThat(ratio.low()).isLessThanOrEqualTo(1.1);
-        assertThat(ratio.high()).isGreaterThanOrEqualTo(0.9);
+        assertNearOne(RatioEstimate.paired(plain, own).withConfidence(0.99));
     }
 
     private void checkGate(String name, GateOutcome expected) throws Exception {
@@ -134,15 +129,15 @@ class JmhScoreIT extends DifferentialCases {
         }
     }
 
-    private static void checkNoDifference(JmhProject candidate, String baseline, String name) throws Exception {
-        MetricComparison comparison = RunEvaluation.of(candidate.compareWith(baseline, "--rounds 4 -- " + name))
+    private void checkNoDifference(JmhProject candidate, String baseline, String name) throws Exception {
+        MetricComparison comparison = RunEvaluation.of(
+                        candidate.compareWith(baseline, "--rounds " + FORKS + " -- " + name))
                 .comparisons()
                 .get(0);
 
         System.out.println("  " + comparison.valuesText() + ": " + comparison.outcomeText());
         assertThat(comparison.verdict().isTested()).isTrue();
-        assertThat(comparison.ratio().low()).isLessThanOrEqualTo(1.1);
-        assertThat(comparison.ratio().high()).isGreaterThanOrEqualTo(0.9);
+        assertNearOne(comparison.ratio());
     }
 
     /** Returns the table's value in JMH's unit, after checking that the forks in jmh.json give the same. */

@@ -10,7 +10,8 @@ final class AeronEchoServer {
     private AeronEchoServer() {}
 
     /** Echoes messages until stopped. */
-    static void echo(final int messageBytes, final AeronHandWrittenStreams streams, final HandWrittenServerContext context) {
+    static void echo(
+            final int messageBytes, final AeronHandWrittenStreams streams, final HandWrittenServerContext context) {
         final HandWrittenFrames frames = new HandWrittenFrames(messageBytes);
         final MutableLong nextSequence = new MutableLong();
         final FragmentHandler onMessage = (buffer, offset, length, header) -> {

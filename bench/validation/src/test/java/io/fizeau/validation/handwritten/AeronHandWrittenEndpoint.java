@@ -168,7 +168,8 @@ final class AeronHandWrittenEndpoint implements AutoCloseable {
         // promptly.
         final IdleMode idleMode = settings.isOneWay() ? IdleMode.YIELD : IdleMode.BACKOFF;
         return AeronReleases.withoutAsyncExecutor(new MediaDriver.Context())
-                .threadingMode(settings.type() == HandWrittenType.AERON_UDP ? ThreadingMode.INVOKER : ThreadingMode.SHARED)
+                .threadingMode(
+                        settings.type() == HandWrittenType.AERON_UDP ? ThreadingMode.INVOKER : ThreadingMode.SHARED)
                 .sharedThreadFactory(threadFactory)
                 .sharedIdleStrategy(idleMode.newStrategy())
                 .termBufferSparseFile(false)

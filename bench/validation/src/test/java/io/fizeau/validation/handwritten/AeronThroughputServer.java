@@ -24,7 +24,9 @@ final class AeronThroughputServer {
     private long creditedCount;
 
     AeronThroughputServer(
-            final HandWrittenSettings settings, final AeronHandWrittenStreams streams, final HandWrittenServerContext context) {
+            final HandWrittenSettings settings,
+            final AeronHandWrittenStreams streams,
+            final HandWrittenServerContext context) {
         final HandWrittenFrames frames = new HandWrittenFrames(settings.messageBytes());
         this.streams = streams;
         this.context = context;

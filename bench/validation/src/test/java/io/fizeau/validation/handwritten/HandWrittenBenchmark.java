@@ -83,7 +83,8 @@ public class HandWrittenBenchmark extends BaseBenchmark {
             roundTripClient = Boolean.getBoolean(THROUGH_SPI_PROPERTY)
                     ? SpiClients.roundTrips(settings(HandWrittenType.parse(loop).spec(), SendMode.EACH))
                     : connect(
-                            HandWrittenTrial.ofRoundTrips(HandWrittenType.parse(loop), messageBytes, clientCpu, serverCpu),
+                            HandWrittenTrial.ofRoundTrips(
+                                    HandWrittenType.parse(loop), messageBytes, clientCpu, serverCpu),
                             HandWrittenTrial::connectRoundTrips);
         }
 

@@ -25,7 +25,9 @@ class HandWrittenServerFailureIT {
         final HandWrittenSettings settings = new HandWrittenSettings(HandWrittenType.TCP_NIO, false, SendMode.EACH, 64);
         try (ServerProcess server = start(settings);
                 RoundTripClient loop = new TcpNioRoundTripClient(
-                        settings, HandWrittenTcpChannels.connect((HostPort) server.address()), new SpinTimeout(server))) {
+                        settings,
+                        HandWrittenTcpChannels.connect((HostPort) server.address()),
+                        new SpinTimeout(server))) {
             loop.roundTrip();
             kill(server);
             assertThatThrownBy(() -> runRoundTrips(loop)).isInstanceOf(TransportException.class);
@@ -34,7 +36,8 @@ class HandWrittenServerFailureIT {
 
     @Test
     void shouldFailInSharedMemoryWhenTheServerIsKilled() throws Exception {
-        final HandWrittenSettings settings = new HandWrittenSettings(HandWrittenType.AERON_IPC, false, SendMode.EACH, 64);
+        final HandWrittenSettings settings =
+                new HandWrittenSettings(HandWrittenType.AERON_IPC, false, SendMode.EACH, 64);
         try (ServerProcess server = start(settings);
                 AeronHandWrittenEndpoint endpoint = AeronHandWrittenEndpoint.ofIpcClient(settings, server.address())) {
             final AeronHandWrittenStreams streams = endpoint.connect(server.address(), server::isAlive);

@@ -44,7 +44,8 @@ class HandWrittenSettingsTest {
     @EnumSource
     void shouldAcknowledgeBeforeTheWindowIsFull(final SendMode sends) {
         for (int messageBytes = 32; messageBytes <= 64 << 10; messageBytes *= 2) {
-            final HandWrittenSettings settings = new HandWrittenSettings(HandWrittenType.TCP_NIO, true, sends, messageBytes);
+            final HandWrittenSettings settings =
+                    new HandWrittenSettings(HandWrittenType.TCP_NIO, true, sends, messageBytes);
             assertThat(settings.creditInterval()).isBetween(1, settings.windowSize() / 2);
             assertThat(settings.burstSize(1_820)).isBetween(1, settings.windowSize());
         }

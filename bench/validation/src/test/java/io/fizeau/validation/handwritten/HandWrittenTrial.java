@@ -61,7 +61,8 @@ public final class HandWrittenTrial implements AutoCloseable {
      */
     public static HandWrittenTrial ofRoundTrips(
             final HandWrittenType type, final int messageBytes, final String clientCpu, final String serverCpu) {
-        return new HandWrittenTrial(new HandWrittenSettings(type, false, SendMode.EACH, messageBytes), clientCpu, serverCpu);
+        return new HandWrittenTrial(
+                new HandWrittenSettings(type, false, SendMode.EACH, messageBytes), clientCpu, serverCpu);
     }
 
     /**
@@ -94,7 +95,8 @@ public final class HandWrittenTrial implements AutoCloseable {
                             settings,
                             new Socket(tcpAddress().host(), tcpAddress().port()),
                             timeout);
-                case TCP_NIO -> new TcpNioRoundTripClient(settings, HandWrittenTcpChannels.connect(tcpAddress()), timeout);
+                case TCP_NIO ->
+                    new TcpNioRoundTripClient(settings, HandWrittenTcpChannels.connect(tcpAddress()), timeout);
                 case AERON_UDP, AERON_IPC -> {
                     final AeronHandWrittenEndpoint endpoint = aeronEndpoint();
                     yield new AeronRoundTripClient(settings, endpoint, connect(endpoint), timeout);

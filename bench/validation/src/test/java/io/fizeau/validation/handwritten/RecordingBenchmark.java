@@ -30,7 +30,7 @@ import org.openjdk.jmh.annotations.State;
  * measures only the recording: five histograms, episodes and the timeline. {@link #receive} measures the
  * receive side: the response tracker and three histograms. {@link #send} measures the send side: schedule, pacing, the
  * send timestamp ring and two histograms. {@link #stallDetection} measures the additional cost of stall detection.
- * Each message also needs four reads of the real clock; see {@link BaselineBenchmark#clockCost}.
+ * Each message also needs four reads of the real clock; see {@link HandWrittenBenchmark#clockCost}.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -55,7 +55,8 @@ final class TcpBlockingEchoServer implements HandWrittenServerLoop {
         final UnsafeBuffer view = new UnsafeBuffer(frame);
         long nextSequence = 0;
         while (in.readNBytes(frame, 0, frame.length) == frame.length) {
-            frames.validate(view, HandWrittenFrames.PREFIX_BYTES, view.getInt(0, ByteOrder.LITTLE_ENDIAN), nextSequence);
+            frames.validate(
+                    view, HandWrittenFrames.PREFIX_BYTES, view.getInt(0, ByteOrder.LITTLE_ENDIAN), nextSequence);
             out.write(frame);
             context.setReceivedCount(++nextSequence);
         }

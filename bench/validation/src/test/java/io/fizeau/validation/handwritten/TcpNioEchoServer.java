@@ -15,7 +15,8 @@ final class TcpNioEchoServer {
         return HandWrittenTcpChannels.listen((channel, context) -> echo(settings.messageBytes(), channel, context));
     }
 
-    private static void echo(final int messageBytes, final SocketChannel channel, final HandWrittenServerContext context)
+    private static void echo(
+            final int messageBytes, final SocketChannel channel, final HandWrittenServerContext context)
             throws IOException {
         final ByteBuffer frame = ByteBuffer.allocateDirect(HandWrittenFrames.PREFIX_BYTES + messageBytes);
         final UnsafeBuffer view = new UnsafeBuffer(frame);
@@ -30,7 +31,8 @@ final class TcpNioEchoServer {
                 Thread.onSpinWait();
                 continue;
             }
-            frames.validate(view, HandWrittenFrames.PREFIX_BYTES, view.getInt(0, ByteOrder.LITTLE_ENDIAN), nextSequence);
+            frames.validate(
+                    view, HandWrittenFrames.PREFIX_BYTES, view.getInt(0, ByteOrder.LITTLE_ENDIAN), nextSequence);
             frame.flip();
             while (frame.hasRemaining() && context.isRunning()) {
                 channel.write(frame);
