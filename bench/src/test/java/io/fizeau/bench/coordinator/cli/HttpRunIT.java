@@ -209,7 +209,7 @@ class HttpRunIT {
         assertThat(arrivalsNs).hasSizeGreaterThan(30 + count);
         int last = arrivalsNs.size() - 1;
         assertThat(count * 1e9 / (arrivalsNs.get(last) - arrivalsNs.get(last - count)))
-                .isLessThan(150);
+                .isLessThan(110);
     }
 
     @Test
