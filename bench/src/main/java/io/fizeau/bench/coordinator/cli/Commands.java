@@ -14,7 +14,8 @@ final class Commands {
     static final List<CommandGroup> GROUPS = List.of(
             new CommandGroup(
                     "Measure",
-                    new CommandEntry("run", "compare transports, options, builds or JVMs", ExperimentCommand::run),
+                    new CommandEntry(
+                            "run", "compare transports, servers, builds, JVMs or JMH jars", ExperimentCommand::run),
                     new CommandEntry("sweep", "find the highest sustainable message rate", ExperimentCommand::sweep),
                     new CommandEntry("serve", "start a server for a client on another host", ServeCommand::new)),
             new CommandGroup(

@@ -49,18 +49,16 @@ final class ExperimentCommand implements Callable<Integer> {
 
     @Option(
             names = "--out",
-            order = 1,
             paramLabel = "DIR",
             description = "the parent directory of the run folder; default: results/runs")
     private @Nullable Path outputDirectory;
 
     @Option(
             names = "--dry-run",
-            order = 1,
             description = "validate the experiment and print the plan and its estimated duration, without measuring")
     private boolean isDryRun;
 
-    @Option(names = "--wait", order = 1, description = "wait until no other measurement runs on this machine")
+    @Option(names = "--wait", description = "wait until no other measurement runs on this machine")
     private boolean shouldWait;
 
     // The hidden options are the DispatchSettings.
@@ -95,9 +93,8 @@ final class ExperimentCommand implements Callable<Integer> {
                 "",
                 "Examples:",
                 "  fizeau run --transports 'aeron-udp,aeron-udp?mtu=8192'",
-                "  fizeau run --against main --suites roundtrip --fail-on-regression",
                 "  fizeau run --url http://127.0.0.1:8080/ --url http://127.0.0.1:8081/ -c 32",
-                "  fizeau run target/benchmarks.jar --against main -- Parser",
+                "  fizeau run target/benchmarks.jar --against main --fail-on-regression",
                 "  fizeau run docs/examples/g1-or-zgc.yaml --dry-run");
     }
 

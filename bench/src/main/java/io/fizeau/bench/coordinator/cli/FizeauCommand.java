@@ -76,6 +76,7 @@ public final class FizeauCommand implements Callable<Integer> {
         for (final CommandEntry entry : commands) {
             final CommandLine command = new CommandLine(entry.factory().apply(settings));
             command.getCommandSpec().versionProvider(version).usageMessage().abbreviateSynopsis(true);
+            CommandHelp.install(command, entry.summary());
             root.addSubcommand(entry.name(), command);
         }
         return CommandErrors.install(

@@ -4,7 +4,7 @@ import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
-import io.fizeau.bench.coordinator.experiment.KeyVisibility;
+import io.fizeau.bench.coordinator.experiment.OptionGroup;
 import io.fizeau.bench.coordinator.experiment.ValueArity;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class KeyOptions {
     /** Adds the option of each key that has one. Picocli only collects the texts. */
     static void add(final CommandSpec command, final List<ExperimentKey<?>> keys) {
         for (final ExperimentKey<?> key : keys) {
-            if (key.visibility() != KeyVisibility.FILE_ONLY) {
+            if (key.group() != OptionGroup.FILE_ONLY) {
                 command.addOption(option(key));
             }
         }
@@ -43,7 +43,7 @@ final class KeyOptions {
                                 .toArray(String[]::new))
                 .paramLabel(key.label())
                 .description(key.description().replace("%", "%%"))
-                .order(key.visibility() == KeyVisibility.COMMON ? -2 : 0);
+                .userObject(key.group());
         final OptionSpec.Builder typed = switch (key.arity()) {
             case FLAG -> option.type(boolean.class);
             case SINGLE -> option.type(String.class);

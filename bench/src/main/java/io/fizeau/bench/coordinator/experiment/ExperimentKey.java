@@ -14,7 +14,7 @@ public final class ExperimentKey<T> {
     private final String name;
     private final String option;
     private final Set<ExperimentKind> kinds;
-    private final KeyVisibility visibility;
+    private final OptionGroup group;
     private final ValueType<T> type;
     private final String label;
     private final String description;
@@ -22,16 +22,16 @@ public final class ExperimentKey<T> {
     ExperimentKey(
             final String name,
             final Set<ExperimentKind> kinds,
-            final KeyVisibility visibility,
+            final OptionGroup group,
             final ValueType<T> type,
             final String label,
             final String description) {
         this.name = name;
-        this.option = visibility == KeyVisibility.FILE_ONLY
+        this.option = group == OptionGroup.FILE_ONLY
                 ? name
                 : "--" + name.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
         this.kinds = kinds;
-        this.visibility = visibility;
+        this.group = group;
         this.type = type;
         this.label = label;
         this.description = description;
@@ -47,9 +47,9 @@ public final class ExperimentKey<T> {
         return option;
     }
 
-    /** Returns where the command line offers this key. */
-    public KeyVisibility visibility() {
-        return visibility;
+    /** Returns the part of the help that lists this key. */
+    public OptionGroup group() {
+        return group;
     }
 
     /** Returns how many texts {@link #parse} takes. */

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,20 @@ class FizeauCommandTest {
                 .startsWith("Usage: fizeau " + command + ' ')
                 .contains("--help", "--debug")
                 .isEqualTo(output(command, "--help"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void shouldNameEveryOptionOnOneScreen(String command) {
+        String brief = output(command, "-h");
+
+        assertThat(brief.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+        assertThat(brief.split("\\s+", -1))
+                .containsAll(Pattern.compile("(?m)^  (?:-., |    )(--[\\w-]+)")
+                        .matcher(output(command, "--help"))
+                        .results()
+                        .map(option -> option.group(1))
+                        .toList());
     }
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
-import io.fizeau.bench.coordinator.experiment.KeyVisibility;
+import io.fizeau.bench.coordinator.experiment.OptionGroup;
 import io.fizeau.bench.coordinator.experiment.ValueArity;
 import io.fizeau.bench.coordinator.hosts.NamespaceHosts;
 import io.fizeau.results.compare.RunEvaluation;
@@ -120,7 +120,7 @@ class JarRunIT {
     @Test
     void shouldRejectEveryOptionOfTheTransportSuites() {
         List<ExperimentKey<?>> keys = ExperimentKeys.ofCommand(ExperimentKind.JAR).stream()
-                .filter(key -> !key.appliesTo(ExperimentKind.JAR) && key.visibility() != KeyVisibility.FILE_ONLY)
+                .filter(key -> !key.appliesTo(ExperimentKind.JAR) && key.group() != OptionGroup.FILE_ONLY)
                 .toList();
 
         assertThat(keys).contains(TRANSPORTS, SUITES, HOSTS).allSatisfy(key -> {

@@ -11,7 +11,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
-import io.fizeau.bench.coordinator.experiment.KeyVisibility;
+import io.fizeau.bench.coordinator.experiment.OptionGroup;
 import io.fizeau.bench.coordinator.run.Pipeline;
 import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.coordinator.source.RunContext;
@@ -272,7 +272,7 @@ class OptionEffectIT {
         Map<String, ExperimentKey<?>> keys = new LinkedHashMap<>();
         for (ExperimentKey<?> key :
                 ExperimentKeys.ofCommand(command.equals("run") ? ExperimentKind.SUITES : ExperimentKind.SWEEP)) {
-            if (key.visibility() != KeyVisibility.FILE_ONLY) {
+            if (key.group() != OptionGroup.FILE_ONLY) {
                 keys.put(key.name(), key);
             }
         }
