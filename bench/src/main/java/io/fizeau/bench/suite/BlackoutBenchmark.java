@@ -101,7 +101,7 @@ public class BlackoutBenchmark extends ClientServerBenchmark {
         final LinkClient link = trial.link().orElse(null);
         if (link == null) {
             trial.close();
-            throw TransportException.badRequest("a blackout requires an emulated link: start it with ./fizeau run"
+            throw TransportException.badRequest("a blackout requires an emulated link: start it with fizeau run"
                     + " --impair ... --suites blackout");
         }
         blackoutScheduler = new BlackoutScheduler(link, blackoutTime);

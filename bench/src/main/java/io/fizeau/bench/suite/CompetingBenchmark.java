@@ -74,7 +74,7 @@ public class CompetingBenchmark extends ClientServerBenchmark {
     public void open() {
         link = LinkClient.current()
                 .orElseThrow(() -> TransportException.badRequest(
-                        "a competing flow requires an emulated link: use ./fizeau run --suites competing"));
+                        "a competing flow requires an emulated link: use 'fizeau run --suites competing'"));
         randomizePhase();
         trial = NetworkStreamTrial.connect(
                 settings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes));

@@ -115,7 +115,7 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
             final LinkClient link = fixture.network()
                     .link()
                     .orElseThrow(() -> TransportException.badRequest(
-                            "a planted loss requires an emulated link: use ./fizeau run --suites recovery"));
+                            "a planted loss requires an emulated link: use 'fizeau run --suites recovery'"));
             loop = fixture.client().connectOpenLoop(params);
             planter = new LossPlanter(
                     loop, link, messageBytes, fixture.network().impairment().jitterNs(), params.deadlineNs());

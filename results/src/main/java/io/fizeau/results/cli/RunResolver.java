@@ -79,7 +79,7 @@ final class RunResolver {
         if (!Files.isDirectory(runsDirectory)) {
             throw new ResultsException(
                     runsDirectory
-                            + ": the directory does not exist, so there is no run yet: ./fizeau run creates one, and results/reference has examples");
+                            + ": the directory does not exist, so there is no run yet: 'fizeau run' creates one, and results/reference has examples");
         }
         try (Stream<Path> entries = Files.list(runsDirectory)) {
             return entries.filter(entry -> Files.isDirectory(entry)

@@ -47,7 +47,7 @@ public record MetricComparison(
         Verdict verdict,
         boolean hasEarlierVerdict,
         List<String> notes) {
-    /** More than slices raised any percentile in {@code docs/methodology/time-slices.md}. */
+    /** More than slices raised any percentile in {@code docs/accuracy.md}. */
     private static final double MAX_SLICE_BIAS = 2;
 
     /** A few requests can cross the closes of a healthy server. A larger excess must be shown to be chance. */

@@ -2,6 +2,7 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.ShortNames;
+import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.run.WorkloadLabel;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,9 +28,11 @@ public final class RowNames {
     private final Map<String, Set<String>> differingParamsByBenchmark = new HashMap<>();
 
     private final String sharedText;
+    private final SpecLabels labels;
 
     /** Creates names that are valid only for the given rows. */
-    public RowNames(final Collection<RowKey> rows) {
+    public RowNames(final Collection<RowKey> rows, final SpecLabels labels) {
+        this.labels = labels;
         benchmarks = ShortNames.ofBenchmarks(rows);
         isSingleBenchmark = benchmarks.size() == 1;
         final List<String> sharedParts = new ArrayList<>(isSingleBenchmark ? benchmarks.values() : Set.of());
@@ -60,6 +63,11 @@ public final class RowNames {
         return sharedText;
     }
 
+    /** Returns the meaning of the abbreviated specs in the short names. */
+    List<String> legend() {
+        return labels.specs().size() > 1 ? labels.legend() : List.of();
+    }
+
     /** Returns the benchmark and parameters that distinguish this row from the others. */
     public String shortName(final RowKey row) {
         final List<String> parts = new ArrayList<>();
@@ -67,7 +75,7 @@ public final class RowNames {
             parts.add(name(row).replace("Benchmark.", "."));
         }
         if (differs(TRANSPORT_PARAM, row)) {
-            parts.add(row.transport());
+            parts.add(labels.label(row.transport()));
         }
         if (row.params().containsKey(SIZE_PARAM)
                 && WorkloadLabel.PARAMS.stream().anyMatch(name -> differs(name, row))) {
@@ -91,7 +99,7 @@ public final class RowNames {
     public String fullName(final RowKey row) {
         final StringJoiner name = new StringJoiner(" ").add(name(row));
         if (row.params().containsKey(TRANSPORT_PARAM)) {
-            name.add(row.transport());
+            name.add(labels.label(row.transport()));
         }
         if (row.params().containsKey(SIZE_PARAM)) {
             name.add(row.workloadLabel());

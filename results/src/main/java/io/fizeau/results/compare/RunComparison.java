@@ -4,8 +4,11 @@ import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
+import io.fizeau.results.run.DeclaredServerOptions;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
+import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.suite.Metric;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,8 +58,13 @@ public record RunComparison(
     }
 
     RowNames rowNames() {
+        final List<RowKey> rows =
+                comparisons.stream().map(MetricComparison::row).distinct().toList();
         return new RowNames(
-                comparisons.stream().map(MetricComparison::row).distinct().toList());
+                rows,
+                new SpecLabels(
+                        DeclaredServerOptions.NONE,
+                        rows.stream().map(RowKey::transport).distinct().toList()));
     }
 
     /** Returns the names of a side's run folders or files, separated by spaces. */

@@ -12,6 +12,7 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.DefaultBaseline;
@@ -51,7 +52,7 @@ final class ScenarioGrouper {
         this.run = run;
         plan = run.manifest().comparison();
         selectedBaseline = baseline.isEmpty() ? plan.baseline() : baseline;
-        rowNames = new RowNames(run.rows().stream().map(Row::key).toList());
+        rowNames = new RowNames(run.rows().stream().map(Row::key).toList(), SpecLabels.of(run.manifest()));
     }
 
     /**

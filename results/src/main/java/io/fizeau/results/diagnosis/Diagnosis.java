@@ -2,9 +2,9 @@ package io.fizeau.results.diagnosis;
 
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Intervention;
+import io.fizeau.results.run.InterventionOutcome;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.InterventionOutcome;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -48,8 +48,9 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         final List<Intervention> interventions = run.interventions(row.key()).stream()
                 .filter(intervention -> intervention.outcome() != InterventionOutcome.UNRELATED)
                 .toList();
-        final boolean isWithdrawn =
-                !interventions.isEmpty() && interventions.stream().allMatch(intervention -> intervention.outcome() == InterventionOutcome.NO_GAIN);
+        final boolean isWithdrawn = !interventions.isEmpty()
+                && interventions.stream()
+                        .allMatch(intervention -> intervention.outcome() == InterventionOutcome.NO_GAIN);
         return of(row, compared)
                 .map(diagnosis -> isWithdrawn
                         ? new Diagnosis(

@@ -80,7 +80,7 @@ public enum OutputFormat {
         for (final LabeledText labeledLine : labeledLines) {
             // A command stays on one line, so that it can be copied.
             final int maxWidth =
-                    labeledLine.text().matches("(printf .* && )?\\./fizeau .*") ? Integer.MAX_VALUE : width;
+                    labeledLine.text().startsWith(ShellCommand.launcher() + ' ') ? Integer.MAX_VALUE : width;
             out.addAll(wrap(
                     labeledLine.label().equals(previousLabel) && !previousLabel.isEmpty() ? " " : labeledLine.label(),
                     labeledLine.text(),

@@ -48,24 +48,6 @@ public record DeclaredServerOptions(Map<String, List<String>> namesByTransport) 
                 + spec.substring(transport.length());
     }
 
-    /** Returns the name of a row: its {@link #client}, with a number if the specs have several servers for that. */
-    public String nameAmong(final String spec, final List<String> specs) {
-        final String client = client(spec);
-        final List<String> namesakes =
-                specs.stream().filter(other -> client(other).equals(client)).toList();
-        return namesakes.size() > 1 && namesakes.contains(spec)
-                ? client + " #" + (namesakes.indexOf(spec) + 1)
-                : client;
-    }
-
-    /** Returns the name and the server options of each spec that has any. */
-    public List<String> servers(final List<String> specs) {
-        return specs.stream()
-                .filter(spec -> !of(spec).isEmpty())
-                .map(spec -> nameAmong(spec, specs) + ": " + describe(of(spec)))
-                .toList();
-    }
-
     /** Returns options as a phrase, such as {@code url http://a/, connections 4}. */
     public static String describe(final Map<String, String> options) {
         return options.entrySet().stream()

@@ -77,14 +77,9 @@ public record Run(
         return manifest.complete() && problems.isEmpty();
     }
 
-    /** Returns the {@linkplain DeclaredServerOptions#nameAmong name} of a spec among those of this run. Returns any other text unchanged. */
+    /** Returns the {@linkplain SpecLabels label} of a spec among those of this run. */
     public String transportName(final String spec) {
-        return manifest.serverOptions()
-                .nameAmong(
-                        spec,
-                        manifest().transports().stream()
-                                .map(ManifestTransport::spec)
-                                .toList());
+        return SpecLabels.of(manifest).label(spec);
     }
 
     /** Returns whether the run measured servers that got a fixed request. */

@@ -120,7 +120,7 @@ public final class RunParts {
         if (startedParts.isEmpty()) {
             throw new ResultsException(
                     files.location(),
-                    problems.isEmpty() ? "has no results yet: see ./fizeau show --progress" : problems.get(0));
+                    problems.isEmpty() ? "has no results yet: see 'fizeau show --progress'" : problems.get(0));
         }
         final List<JsonNode> manifests =
                 startedParts.stream().map(Part::manifest).toList();

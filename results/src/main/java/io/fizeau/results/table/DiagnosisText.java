@@ -12,8 +12,8 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.Intervention;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.InterventionOutcome;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.SuiteColumn;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,8 +120,11 @@ final class DiagnosisText {
                     "why",
                     name + (diagnosis.bottleneck() == Bottleneck.UNKNOWN ? " has " : " is ") + diagnosis.text()));
             final List<Intervention> interventions = evaluation.run().interventions(row.key());
-            interventions.forEach(intervention -> lines.add(new LabeledText("  with", intervention.remedy() + ": " + intervention.result())));
-            if (hasNextStep && interventions.stream().noneMatch(intervention -> intervention.outcome() == InterventionOutcome.GAIN)) {
+            interventions.forEach(intervention ->
+                    lines.add(new LabeledText("  with", intervention.remedy() + ": " + intervention.result())));
+            if (hasNextStep
+                    && interventions.stream()
+                            .noneMatch(intervention -> intervention.outcome() == InterventionOutcome.GAIN)) {
                 lines.add(new LabeledText("  next", diagnosis.nextStep(row)));
             }
         });

@@ -12,6 +12,7 @@ import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
@@ -72,11 +73,7 @@ final class OutcomeTable {
         if (grid(title(), false).width() <= width) {
             return new DocumentTable(grid(title(), false));
         }
-        final Grid grid = grid("", grid("", false).width() > width);
-        if (grid.width() > width) {
-            grid.limitFirstColumn(INDENT.length() + MAX_SHORT_NAME);
-        }
-        return new DocumentTable(title(), grid, List.of());
+        return new DocumentTable(title(), grid("", grid("", false).width() > width), List.of());
     }
 
     /** Returns the suite's further tables that have a value. Their rows have the order of the main table. */
@@ -109,9 +106,7 @@ final class OutcomeTable {
                         .toList());
             }
         }
-        if (grid.width() > Document.NARROW_WIDTH) {
-            grid.limitFirstColumn(INDENT.length() + MAX_SHORT_NAME);
-        }
+
         return new DocumentTable(grid);
     }
 
@@ -120,7 +115,7 @@ final class OutcomeTable {
                 .anyMatch(metric -> evaluation.value(member, metric).isPresent());
     }
 
-    /** Returns the table; if {@code isNarrow}, each further metric and a baseline's long name get their own lines. */
+    /** Returns the table; if {@code isNarrow}, the outcome of each further metric gets its own line. */
     private Grid grid(final String firstHeading, final boolean isNarrow) {
         final Grid grid = new Grid(Stream.concat(Stream.of(GridColumn.left(firstHeading)), columns.keySet().stream())
                 .toArray(GridColumn[]::new));
@@ -128,13 +123,17 @@ final class OutcomeTable {
             if (scenarios.size() > 1) {
                 grid.addHeading(distinctLabel(scenario));
             }
+            Optional<RowKey> above = Optional.empty();
             for (final ScenarioMember member : bestFirst(scenario)) {
-                final List<String> cells = new ArrayList<>(List.of(INDENT + name(member)));
+                final boolean isNested =
+                        !effect(member).isEmpty() && member.baseline().equals(above);
+                above = isNested ? above : Optional.of(member.key());
+                final List<String> cells =
+                        new ArrayList<>(List.of(INDENT + (isNested ? INDENT + effect(member) : name(member))));
                 columns.values().forEach(cell -> cells.add(cell.apply(member)));
                 final int last = cells.size() - 1;
-                for (final String part : isNarrow && !outcome(member).isEmpty()
-                        ? outcomeParts(member, true)
-                        : List.of(cells.get(last))) {
+                for (final String part :
+                        isNarrow && !outcome(member).isEmpty() ? outcomeParts(member) : List.of(cells.get(last))) {
                     cells.set(last, part);
                     grid.add(List.copyOf(cells), highlight(member));
                     Collections.fill(cells, "");
@@ -250,6 +249,16 @@ final class OutcomeTable {
         return sharedQualifiers.isEmpty() || comparedValue(member).isEmpty() ? member.name() : comparedValue(member);
     }
 
+    /** Returns what a row adds to the name of its baseline, such as {@code with slowSubscriber=500}; empty unless it shows an effect. */
+    private String effect(final ScenarioMember member) {
+        return member.baseline()
+                .map(baseline -> name(evaluation.scenario(baseline).member(baseline)) + ' ')
+                .filter(prefix ->
+                        suite.hasEffect(member.key().params()) && name(member).startsWith(prefix))
+                .map(prefix -> "with " + name(member).substring(prefix.length()))
+                .orElse("");
+    }
+
     private void addColumn(final String heading, final Function<ScenarioMember, String> cell) {
         if (members.stream().map(cell).anyMatch(text -> !text.equals(NumberFormats.NONE))) {
             columns.put(GridColumn.right(heading), cell);
@@ -302,11 +311,11 @@ final class OutcomeTable {
     }
 
     String outcome(final ScenarioMember member) {
-        return String.join(SEPARATOR, outcomeParts(member, false));
+        return String.join(SEPARATOR, outcomeParts(member));
     }
 
-    /** Returns one phrase for each metric; if {@code isNarrow}, also one for a baseline's long name. */
-    private List<String> outcomeParts(final ScenarioMember member, final boolean isNarrow) {
+    /** Returns one phrase for each metric. */
+    private List<String> outcomeParts(final ScenarioMember member) {
         final Optional<MetricComparison> lead = leadComparison(member);
         if (!evaluation.validity(member).isValid() || lead.isEmpty()) {
             return List.of(SuiteTable.verdict(evaluation, member));
@@ -316,12 +325,12 @@ final class OutcomeTable {
                 + lead.get().outcomeText();
         final List<String> parts = new ArrayList<>(List.of(text));
         if (scenario.baselines().size() > 1) {
-            final String baseline = name(scenario.member(lead.get().baseline()));
-            if (isNarrow && baseline.length() > MAX_SHORT_NAME) {
-                parts.add("vs " + baseline);
-            } else {
-                parts.set(0, text + " vs " + baseline);
-            }
+            parts.set(
+                    0,
+                    text + " vs "
+                            + (effect(member).isEmpty()
+                                    ? name(scenario.member(lead.get().baseline()))
+                                    : "without"));
         }
         evaluation.comparisons(member).stream()
                 .filter(other -> other.verdict().isDifference() && !isRedundant(other, lead.get()))

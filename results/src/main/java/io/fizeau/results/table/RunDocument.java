@@ -12,6 +12,7 @@ import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
@@ -139,7 +140,9 @@ final class RunDocument {
     /** Returns the last line of the default output. */
     static LabeledText details(final Run run) {
         return new LabeledText(
-                "details", "./fizeau show " + ShortNames.fromWorkingDirectory(run.location()) + " --full");
+                "details",
+                ShellCommand.fizeau(
+                        "show", ShortNames.fromWorkingDirectory(run.location()).toString(), "--full"));
     }
 
     static Collection<List<Scenario>> scenariosBySuite(final RunEvaluation evaluation) {
@@ -151,12 +154,14 @@ final class RunDocument {
     private List<LabeledText> variants() {
         return Stream.concat(
                         Stream.concat(
-                                VariantSummary.servers(run.manifest()),
+                                VariantSummary.labels(run.manifest()),
                                 LabeledText.of("variants", VariantSummary.differences(run.manifest()))),
                         LabeledText.of(
                                 "loaded",
                                 VariantSummary.libraries(
-                                        run, key -> Document.joinNonEmpty(" ", key.transport(), key.simpleName()))))
+                                        run,
+                                        key -> Document.joinNonEmpty(
+                                                " ", run.transportName(key.transport()), key.simpleName()))))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 

@@ -50,7 +50,7 @@ final class SweepDocument {
                 title(),
                 Stream.of(
                                 summary(),
-                                VariantSummary.servers(run.manifest()),
+                                VariantSummary.labels(run.manifest()),
                                 LabeledText.of("variants", VariantSummary.differences(run.manifest())),
                                 new RunHeader(run).lines().stream())
                         .flatMap(Function.identity())

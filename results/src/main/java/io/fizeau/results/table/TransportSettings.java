@@ -32,8 +32,11 @@ final class TransportSettings {
                 .flatMap(row -> row.successfulForks().stream()
                         .filter(fork -> !fork.note("clientDriver").isEmpty())
                         .map(fork -> (row.key().variant().isEmpty()
-                                        ? row.key().transport()
-                                        : row.key().variant()) + ": " + describeDriver(fork)))
+                                        ? evaluation
+                                                .run()
+                                                .transportName(row.key().transport())
+                                        : row.key().variant())
+                                + ": " + describeDriver(fork)))
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining("; "));

@@ -5,10 +5,10 @@ import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
-import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.run.Variant;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,18 +75,14 @@ final class VariantSummary {
                         .toList();
     }
 
-    /** Returns the server of each row, unless variants name the rows. */
-    static Stream<LabeledText> servers(final Manifest manifest) {
-        final boolean areVariants = manifest.comparison().variants().stream()
-                .anyMatch(variant -> !variant.transport().isEmpty());
-        return LabeledText.of(
-                "server",
-                areVariants
-                        ? List.of()
-                        : manifest.serverOptions()
-                                .servers(manifest.transports().stream()
-                                        .map(ManifestTransport::spec)
-                                        .toList()));
+    /** Returns what the labels of the rows omit, unless variants name the rows. */
+    static Stream<LabeledText> labels(final Manifest manifest) {
+        if (manifest.comparison().variants().stream()
+                .anyMatch(variant -> !variant.transport().isEmpty())) {
+            return Stream.empty();
+        }
+        final SpecLabels labels = SpecLabels.of(manifest);
+        return Stream.concat(LabeledText.of("server", labels.servers()), LabeledText.of("specs", labels.legend()));
     }
 
     private static String ownServerOptions(

@@ -8,8 +8,8 @@ import io.fizeau.results.HistogramLogFixture;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.results.run.Intervention;
-import io.fizeau.results.run.TimelineBin;
 import io.fizeau.results.run.InterventionOutcome;
+import io.fizeau.results.run.TimelineBin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -107,9 +107,11 @@ class TailCauseTest {
 
     @ParameterizedTest
     @CsvSource({"NO_GAIN, true", "UNRELATED, false"})
-    void shouldWithdrawADiagnosisOnlyAfterItsOwnRemedy(InterventionOutcome outcome, boolean isWithdrawn) throws IOException {
+    void shouldWithdrawADiagnosisOnlyAfterItsOwnRemedy(InterventionOutcome outcome, boolean isWithdrawn)
+            throws IOException {
         write(DisturbanceKind.SERVER_GC, 140, 140);
-        Intervention intervention = new Intervention(RunFolderBuilder.OPEN_LOOP, params("udp"), "a=b", outcome, "same", "why");
+        Intervention intervention =
+                new Intervention(RunFolderBuilder.OPEN_LOOP, params("udp"), "a=b", outcome, "same", "why");
         new ObjectMapper()
                 .writeValue(
                         folder.resolve(Intervention.FILE).toFile(),

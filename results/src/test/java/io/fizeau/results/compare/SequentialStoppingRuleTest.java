@@ -19,7 +19,7 @@ class SequentialStoppingRuleTest {
     private static final int RUNS = 4_000;
     private static final double THRESHOLD = 0.03;
 
-    /** The log ratios of p50 in the rounds of A/A runs of tcp-nio and aeron-udp; see docs/methodology/time-slices.md. */
+    /** The log ratios of p50 in the rounds of A/A runs of tcp-nio and aeron-udp. */
     private static final double[] RECORDED = {
         0.0002, 0.0036, -0.0190, -0.0118, -0.0044, -0.0079, 0.0012, 0.0117, 0.0239, 0.0045, -0.0011, -0.0102, 0.0012,
         0.0015, -0.0046, -0.0145, 0.0088, 0.0064, 0.0108, 0.0045, -0.0165, -0.0126, 0.0371, -0.0189, -0.0122, -0.0135,

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Decides whether a sample belongs to the empty polls or to the work; see decision 34. Stateless. */
+/** Decides whether a sample belongs to the empty polls or to the work. Stateless. */
 final class EmptyPollRule {
     private static final Predicate<String> IS_HARNESS =
             Pattern.compile("^io\\.fizeau\\.(bench|studies)\\.").asPredicate();

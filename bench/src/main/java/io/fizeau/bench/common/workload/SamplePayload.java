@@ -96,7 +96,7 @@ public final class SamplePayload {
         }
         if (installed == null || !installed.id.equals(id)) {
             throw TransportException.badRequest(
-                    "this JVM does not have the samples " + id + ": start it with ./fizeau run --payload PATH");
+                    "this JVM does not have the samples " + id + ": start it with 'fizeau run --payload PATH'");
         }
         return installed;
     }

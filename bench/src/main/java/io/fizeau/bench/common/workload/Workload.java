@@ -43,7 +43,7 @@ public record Workload(Optional<MessageSizes> sizes, Optional<SamplePayload> sam
         return sizes.startsWith(ReplayTrace.PARAM_PREFIX)
                 ? ReplayTrace.map(BenchProperties.replayFile()
                         .orElseThrow(() -> TransportException.badRequest(
-                                "this JVM has no trace: start it with ./fizeau run --replay FILE")))
+                                "this JVM has no trace: start it with 'fizeau run --replay FILE'")))
                 : SizeDistribution.parse(sizes);
     }
 

@@ -90,7 +90,7 @@ final class NewCommand implements Callable<Integer> {
         if (transports.transports().containsKey(validatedName)
                 || transports.layers().containsKey(validatedName)) {
             throw TransportException.badRequest(
-                    "the name " + validatedName + " is taken: ./fizeau list shows all names");
+                    "the name " + validatedName + " is taken: 'fizeau list' shows all names");
         }
         final Path project = (directory == null ? Path.of(validatedName) : directory)
                 .toAbsolutePath()

@@ -57,6 +57,7 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.DeclaredServerOptions;
+import io.fizeau.results.run.SpecLabels;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -236,10 +237,12 @@ record PlanPrinter(RunContext context) implements RunListener {
         final DeclaredServerOptions serverOptions =
                 ServerSpecs.declaredBy(plan.rows().transports().stream().map(ConfiguredTransport::transport));
         if (!first.isNamed()) {
-            serverOptions
-                    .servers(plan.rows().transports().stream()
-                            .map(transport -> transport.spec().text())
-                            .toList())
+            new SpecLabels(
+                            serverOptions,
+                            plan.rows().transports().stream()
+                                    .map(transport -> transport.spec().text())
+                                    .toList())
+                    .servers()
                     .forEach(server -> println("Server of " + server));
             if (!first.equals(PlannedVariant.DEFAULT)) {
                 println((plan.rows().transports().stream().anyMatch(ConfiguredTransport::isClientOnly)

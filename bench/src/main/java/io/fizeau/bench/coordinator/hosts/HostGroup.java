@@ -11,6 +11,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.ControlCharacters;
+import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.keys.KeyDirectoryGenerator;
 import io.fizeau.transports.link.Blackout;
@@ -238,7 +239,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
 
     private static void extract(final HostShell host, final Path directory) {
         // The archive contains ".", whose mode must not replace that of the host's directory.
-        final String target = HostShell.quoted(host.workDirectory());
+        final String target = ShellCommand.quoted(host.workDirectory());
         host.send(directory, "umask 077 && tar -xof - --no-same-permissions -C " + target + " && chmod 700 " + target);
     }
 
@@ -310,7 +311,8 @@ final class HostGroup implements ClientFiles, AutoCloseable {
             // After a process has exited, its ID may belong to another one.
             RoleRequest.require(
                     processesByPidFile.containsKey(script.pidFile()), "a script for a process that is not running");
-            return start(target, "pid=$(cat " + HostShell.quoted(script.pidFile()) + ") || exit; " + script.script());
+            return start(
+                    target, "pid=$(cat " + ShellCommand.quoted(script.pidFile()) + ") || exit; " + script.script());
         }
         final RemoteCommand.JavaMain main = (RemoteCommand.JavaMain) command;
         if (main.pidFile().isEmpty()) {
@@ -319,8 +321,8 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         // The shell replaces itself with the JVM, so both have the same process ID.
         final Process process = start(
                 target,
-                "mkdir -p " + HostShell.quoted(target.logDirectory()) + " && echo $$ > "
-                        + HostShell.quoted(main.pidFile()) + " || exit; " + javaScript(launch, main));
+                "mkdir -p " + ShellCommand.quoted(target.logDirectory()) + " && echo $$ > "
+                        + ShellCommand.quoted(main.pidFile()) + " || exit; " + javaScript(launch, main));
         processesByPidFile.put(main.pidFile(), process);
         return process;
     }
@@ -337,7 +339,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         launcherArguments.addAll(jvm.arguments());
         launcherArguments.add(main.mainClass().getName());
         launcherArguments.addAll(main.arguments());
-        return "export FIZEAU_JAVA=" + HostShell.quoted(jvm.javaHome()) + "; "
+        return "export FIZEAU_JAVA=" + ShellCommand.quoted(jvm.javaHome()) + "; "
                 + target.launcherScript(launcherArguments);
     }
 

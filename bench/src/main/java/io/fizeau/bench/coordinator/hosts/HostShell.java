@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.hosts;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.ControlCharacters;
+import io.fizeau.results.document.ShellCommand;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import io.fizeau.transports.link.LineLimitInputStream;
 import java.io.BufferedReader;
@@ -25,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -431,20 +431,11 @@ final class HostShell implements AutoCloseable {
                 .strip();
     }
 
-    /** Returns the arguments quoted for the shell. */
-    static String quoted(final List<String> arguments) {
-        return arguments.stream().map(HostShell::quoted).collect(Collectors.joining(" "));
-    }
-
-    static String quoted(final String argument) {
-        return argument.matches("[A-Za-z0-9_./:=,@%+-]+") ? argument : '\'' + argument.replace("'", "'\\''") + '\'';
-    }
-
     @Override
     public void close() {
         if (!isLocal() && launcher == RemoteLauncher.SRUN) {
             try {
-                query("rm -rf " + quoted(workDirectory));
+                query("rm -rf " + ShellCommand.quoted(workDirectory));
             } catch (final TransportException e) {
                 System.err.println("Cannot delete " + workDirectory + ' ' + e.getMessage());
             }

@@ -9,6 +9,7 @@ import io.fizeau.results.RunResults;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -166,7 +167,8 @@ public final class MultiHostRun {
             final String zip = host.workDirectory() + "/runs.zip";
             final String packScript =
                     client.launcherScript(List.of("java", RunTransfer.class.getName(), remoteDirectory, zip));
-            runs = RunTransfer.fetch(host, '(' + packScript + ") >&2 && cat " + HostShell.quoted(zip), outputDirectory);
+            runs = RunTransfer.fetch(
+                    host, '(' + packScript + ") >&2 && cat " + ShellCommand.quoted(zip), outputDirectory);
             for (final Path run : runs) {
                 // An experiment can start programs, so the host's copy is not trusted.
                 OutputFile.writeNoFollow(run.resolve(RunFolder.EXPERIMENT_FILE), experiment);
@@ -177,7 +179,7 @@ public final class MultiHostRun {
             // Quote the path, because the user pastes this command into a shell and the untrusted host chose part of
             // the path.
             console.println("The results remain on the host: scp -r "
-                    + HostShell.quoted(
+                    + ShellCommand.quoted(
                             List.of(host.name() + ':' + remoteDirectory + "/*", outputDirectory.toString())));
             console.println("scp does not validate the files: use it only if you trust the host.");
             return ExitStatus.IO_ERROR;
@@ -191,8 +193,8 @@ public final class MultiHostRun {
         }
         runs.forEach(run -> console.println("Copied from " + host.name() + ": " + run));
         try {
-            host.query("rm -rf " + HostShell.quoted(remoteDirectory) + "; rmdir "
-                    + HostShell.quoted(client.home() + "/runs") + " || true");
+            host.query("rm -rf " + ShellCommand.quoted(remoteDirectory) + "; rmdir "
+                    + ShellCommand.quoted(client.home() + "/runs") + " || true");
         } catch (final TransportException e) {
             console.println("Cannot delete the remote copy " + remoteDirectory + ": " + e.getMessage());
         }

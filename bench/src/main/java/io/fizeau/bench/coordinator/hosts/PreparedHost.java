@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.hosts;
 
+import io.fizeau.results.document.ShellCommand;
 import io.fizeau.transports.keys.KeyDirectory;
 import java.util.List;
 
@@ -18,10 +19,10 @@ record PreparedHost(HostShell host, String home, String address, String manifest
     /** Returns a script that runs the launcher on the host. */
     String launcherScript(final List<String> arguments) {
         // On another host, the caches stay with the copy of this build, not in the login directory.
-        final String work = host.isLocal() ? "" : "FIZEAU_WORK=" + HostShell.quoted(home) + ' ';
+        final String work = host.isLocal() ? "" : "FIZEAU_WORK=" + ShellCommand.quoted(home) + ' ';
         return "export " + work + KeyDirectory.ENVIRONMENT_VARIABLE + '='
-                + HostShell.quoted(host.workDirectory() + '/' + KEYS_DIRECTORY) + "; exec "
-                + HostShell.quoted(home + "/fizeau") + ' ' + HostShell.quoted(arguments);
+                + ShellCommand.quoted(host.workDirectory() + '/' + KEYS_DIRECTORY) + "; exec "
+                + ShellCommand.quoted(home + "/fizeau") + ' ' + ShellCommand.quoted(arguments);
     }
 
     String logDirectory() {

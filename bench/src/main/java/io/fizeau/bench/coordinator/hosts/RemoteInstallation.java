@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.hosts;
 
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,6 +114,6 @@ final class RemoteInstallation {
     }
 
     private static String script(final String body, final String argument) {
-        return "files='" + FILES + "'; set -- " + HostShell.quoted(argument) + '\n' + body;
+        return "files='" + FILES + "'; set -- " + ShellCommand.quoted(argument) + '\n' + body;
     }
 }

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.hosts;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.ShellCommand;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,8 +28,8 @@ record RemoteJdk(boolean isNamed, String home, String version) {
     /** Starts a JVM on a host, or throws a one-line {@link TransportException}. */
     static RemoteJdk inspect(final HostShell host, final RequestedJvm jvm, final String defaultJava) {
         final String java = jvm.java().isEmpty() ? defaultJava : jvm.java();
-        final String output = host.query(
-                "set -- " + HostShell.quoted(java) + ' ' + HostShell.quoted(jvm.options()) + '\n' + INSPECT_SCRIPT);
+        final String output = host.query("set -- " + ShellCommand.quoted(java) + ' '
+                + ShellCommand.quoted(jvm.options()) + '\n' + INSPECT_SCRIPT);
         return new RemoteJdk(
                 !jvm.java().isEmpty(), property(host, output, "java.home"), property(host, output, "java.version"));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.ShellCommand;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -90,14 +91,14 @@ public record SlurmJob(
                 nodes,
                 directiveValue(folder.toString().replace("%", "%%") + "/logs/%A-%a.txt"),
                 sbatchOptions.stream().map(SlurmJob::directive).collect(Collectors.joining()),
-                HostShell.quoted(folder.toString()),
-                HostShell.quoted(home + "/fizeau"),
+                ShellCommand.quoted(folder.toString()),
+                ShellCommand.quoted(home + "/fizeau"),
                 command,
-                jar.map(file -> HostShell.quoted(file) + " --part $part/" + parts)
+                jar.map(file -> ShellCommand.quoted(file) + " --part $part/" + parts)
                         .orElse(HOSTS_OPTIONS),
-                HostShell.quoted(folder.toString()),
+                ShellCommand.quoted(folder.toString()),
                 seed,
-                HostShell.quoted(folder.resolve(PART_EXPERIMENT).toString()));
+                ShellCommand.quoted(folder.resolve(PART_EXPERIMENT).toString()));
     }
 
     /**
@@ -126,7 +127,7 @@ public record SlurmJob(
                     new ObjectMapper().writeValueAsString(Map.of("parts", parts, "jobs", jobIds)) + '\n');
             out.println("Submitted job " + String.join(" and ", jobIds) + ": " + NumberFormats.pluralize(parts, "part")
                     + " of " + NumberFormats.pluralize(nodes, "node"));
-            out.println("Progress and results: ./fizeau show " + folder);
+            out.println("Progress and results: " + ShellCommand.fizeau("show", folder.toString()));
             out.println("To cancel: scancel " + String.join(" ", jobIds));
         } catch (final FileAlreadyExistsException e) {
             throw TransportException.badRequest(e.getFile() + " already exists: choose another --label or --out", e);
@@ -146,7 +147,7 @@ public record SlurmJob(
 
     /** Quotes a value for the parser of sbatch, which is not a shell. */
     private static String directiveValue(final String value) {
-        return HostShell.quoted(value).equals(value)
+        return ShellCommand.quoted(value).equals(value)
                 ? value
                 : '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }

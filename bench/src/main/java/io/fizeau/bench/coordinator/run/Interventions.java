@@ -19,11 +19,11 @@ import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Intervention;
+import io.fizeau.results.run.InterventionOutcome;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
-import io.fizeau.results.run.InterventionOutcome;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
@@ -119,7 +119,8 @@ final class Interventions {
 
     private Intervention summarize(
             final RowKey key, final Bottleneck bottleneck, final Remedy remedy, final RunFolder interventionFolder) {
-        final RunEvaluation evaluation = RunEvaluation.of(interventionFolder.reader().readResult());
+        final RunEvaluation evaluation =
+                RunEvaluation.of(interventionFolder.reader().readResult());
         final Scenario scenario = evaluation.scenario(key);
         final ScenarioMember changed = scenario.members().stream()
                 .filter(member -> !member.key().equals(key))
@@ -160,19 +161,27 @@ final class Interventions {
                 key.benchmark(),
                 key.params(),
                 remedy.text(),
-                remedy.testsDiagnosis() || outcome == InterventionOutcome.GAIN ? outcome : InterventionOutcome.UNRELATED,
-                text + (outcome == InterventionOutcome.GAIN ? nextText(bottleneck, next) : "") + gapsText(changed.row()),
+                remedy.testsDiagnosis() || outcome == InterventionOutcome.GAIN
+                        ? outcome
+                        : InterventionOutcome.UNRELATED,
+                text
+                        + (outcome == InterventionOutcome.GAIN ? nextText(bottleneck, next) : "")
+                        + gapsText(changed.row()),
                 folder.path().relativize(interventionFolder.path()).toString());
     }
 
     /** Of the bottlenecks that have a remedy, only loss is about the tail. Another setting may also help only the tail. */
     private static Metric judgedMetric(
-            final RunEvaluation intervention, final ScenarioMember changed, final Bottleneck bottleneck, final Remedy remedy) {
+            final RunEvaluation intervention,
+            final ScenarioMember changed,
+            final Bottleneck bottleneck,
+            final Remedy remedy) {
         final Scenario scenario = intervention.scenario(changed.key());
         final Metric lead = intervention.leadMetric(scenario);
         final boolean isAboutLead = remedy.testsDiagnosis()
                 ? bottleneck == Bottleneck.LOSS
-                : intervention.comparison(changed, lead)
+                : intervention
+                        .comparison(changed, lead)
                         .filter(comparison -> comparison.verdict() == Verdict.BETTER)
                         .isPresent();
         return isAboutLead || !scenario.suite().messageLatency() ? lead : Metrics.P50;

@@ -11,6 +11,7 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.settings.RequestOptions;
+import io.fizeau.results.document.ShellCommand;
 import io.fizeau.transports.http.HttpClientOptions;
 import io.fizeau.transports.http.HttpUrl;
 import io.fizeau.transports.keys.KeyDirectory;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
@@ -93,11 +93,6 @@ record ClientWarmUp(boolean isHttp2, boolean isSecure, boolean isOpenLoop) {
         command.addAll(PluginLoader.jvmArguments(launch.plugins()));
         command.addAll(List.of(
                 EchoServerMain.class.getName(), server.text(), ManagedProcess.HOST + ':' + ManagedProcess.PORT));
-        return client.with(
-                        "command",
-                        command.stream()
-                                .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                                .collect(Collectors.joining(" ")))
-                .text();
+        return client.with("command", ShellCommand.quoted(command)).text();
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the command of {@code docs/reference/workloads.md} on a generated capture. */
+/** Runs the command of {@code docs/how-to/workloads.md} on a generated capture. */
 @Tag("release")
 class TsharkRecipeIT {
     private static final int SYN = 0x02;
@@ -73,7 +73,7 @@ class TsharkRecipeIT {
 
     private List<String> convert() throws IOException, InterruptedException {
         Files.write(directory.resolve("capture.pcap"), Arrays.copyOf(capture.array(), capture.position()));
-        String page = Files.readString(Path.of("../docs/reference/workloads.md"));
+        String page = Files.readString(Path.of("../docs/how-to/workloads.md"));
         int start = page.indexOf("tshark -r");
         Process shell = new ProcessBuilder("sh", "-c", page.substring(start, page.indexOf("```", start)))
                 .directory(directory.toFile())

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher in a temporary release directory, whose main class prints how it was started. */
@@ -81,6 +82,19 @@ class LauncherIT {
 
         assertThat(result.out()).contains("tree exists true");
         assertThat(result.status()).as(result.err()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tree/fizeau, tree/fizeau", "PATH=$PWD/tree:$PATH fizeau, fizeau", "cd tree && sh fizeau, ./fizeau"})
+    void shouldPrintACommandAsItWasInvoked(String invocation, String printed) throws IOException, InterruptedException {
+        ShellResult result =
+                sh(Map.of("SOURCES", Path.of("..").toAbsolutePath().toString()), """
+                ln -sf "$SOURCES/bench/target/benchmarks.jar" tree/lib &&
+                tee 'a run.zip' <"$SOURCES/results/src/test/runs/before.zip" >'tree/a run.zip' &&
+                %s show 'a run.zip'
+                """.formatted(invocation));
+
+        assertThat(result.out()).as(result.err()).endsWith("details   " + printed + " show 'a run.zip' --full\n");
     }
 
     @Test

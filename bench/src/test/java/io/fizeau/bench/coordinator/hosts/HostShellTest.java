@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fizeau.results.document.ShellCommand;
 import io.fizeau.transports.link.LineLimitInputStream;
 import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.ByteArrayInputStream;
@@ -27,7 +28,7 @@ class HostShellTest {
         assumeTrue(SystemCommand.find(shell).isPresent(), "needs " + shell);
         String text = "it's \"a\"\n!1 \\\\ \\' $HOME `id` %s é7 {a,b} *";
         ProcessBuilder builder =
-                new ProcessBuilder(shell, "-c", HostShell.loginCommand("printf %s " + HostShell.quoted(text)));
+                new ProcessBuilder(shell, "-c", HostShell.loginCommand("printf %s " + ShellCommand.quoted(text)));
         builder.environment().put("HOME", directory.toString());
 
         assertThat(builder.start().getInputStream())

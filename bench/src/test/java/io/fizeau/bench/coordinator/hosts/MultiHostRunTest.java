@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.document.ShellCommand;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,6 @@ class MultiHostRunTest {
 
     @Test
     void shouldQuoteShellMetacharacters() {
-        assertThat(HostShell.quoted(List.of("a=b", "it's", "$HOME", ""))).isEqualTo("a=b 'it'\\''s' '$HOME' ''");
+        assertThat(ShellCommand.quoted(List.of("a=b", "it's", "$HOME", ""))).isEqualTo("a=b 'it'\\''s' '$HOME' ''");
     }
 }

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.results.document.ShellCommand;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +40,7 @@ class RunTransferTest {
     private List<Path> fetch(byte[] zip, int status) throws IOException {
         Path file = Files.write(directory.resolve("runs.zip"), zip);
         try (HostShell host = new HostShell(HostShell.LOCALHOST, RemoteLauncher.SSH, directory, false)) {
-            return RunTransfer.fetch(host, "cat " + HostShell.quoted(file.toString()) + "; exit " + status, out);
+            return RunTransfer.fetch(host, "cat " + ShellCommand.quoted(file.toString()) + "; exit " + status, out);
         }
     }
 

@@ -42,7 +42,8 @@ class EtaEstimatorTest {
 
         run(eta, 4, SHORT, LONG);
         assertThat(eta.text()).isEqualTo("16 s to 32 s");
-        assertThat(eta.forIntervention(SCHEDULE, List.of(SHORT, SHORT, LONG, LONG)).text())
+        assertThat(eta.forIntervention(SCHEDULE, List.of(SHORT, SHORT, LONG, LONG))
+                        .text())
                 .isEqualTo("12 s to 20 s");
     }
 

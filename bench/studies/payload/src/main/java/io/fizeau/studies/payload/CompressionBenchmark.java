@@ -116,7 +116,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
                     .network()
                     .link()
                     .orElseThrow(() -> TransportException.badRequest("compression is measured over links of different"
-                            + " bandwidth: start it with ./fizeau run --suites compression"));
+                            + " bandwidth: start it with 'fizeau run --suites compression'"));
             uncompressedStream = uncompressedFixture.client().connectStream();
             compressedStream = compressedFixture.client().connectStream();
         } catch (final RuntimeException | Error e) {

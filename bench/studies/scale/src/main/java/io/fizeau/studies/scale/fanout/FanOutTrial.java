@@ -46,7 +46,7 @@ public final class FanOutTrial extends Trial {
         if (fixture.network().link().isEmpty()
                 && (params.pattern().isPresent() || params.hop() != ImpairedHop.SHARED)) {
             throw TransportException.badRequest(
-                    "pattern and impaired need an emulated link: use ./fizeau run --impair ...");
+                    "pattern and impaired need an emulated link: use 'fizeau run --impair ...'");
         }
         final FanOutSettings settings = params.settingsFor(fixture.transport());
         final FanOutNetwork network = network(settings);
