@@ -5,21 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fizeau.transports.arq.cumulative.GoBackNTransport.GoBackN;
 import io.fizeau.transports.link.model.ArqEfficiency;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Measures the curves of docs/studies/reliability.md and checks that they match the committed files and tables exactly;
- * the runs are seeded. With {@code -Dfizeau.curves=docs/studies/reliability} it regenerates the files instead.
- */
+/** Checks the protocols against their analytical models, in seeded runs. */
 @Tag("release")
 final class CurvesTest {
-    private static Curve check(final Curve curve) {
-        ReliabilityDoc.checkFile(curve.name() + ".csv", curve.csv());
-        ReliabilityDoc.checkFile(curve.name() + ".svg", CurveChart.svg(curve));
-        return curve;
-    }
-
     private static void assertNear(
             final Curve curve, final String model, final String measured, final double loss, final double tolerance) {
         final double expected = curve.at(model, loss);
@@ -38,7 +32,7 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureStopAndWait() {
-        final Curve curve = check(EfficiencyCurves.stopAndWait());
+        final Curve curve = EfficiencyCurves.stopAndWait();
         for (final double p : EfficiencyCurves.LOSSES) {
             assertNear(curve, "with backoff", EfficiencyCurves.MEASURED, p, .02);
             assertNear(curve, "with ACK loss and backoff", "measured with ACK loss", p, .04);
@@ -47,7 +41,7 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureGoBackN() {
-        final Curve curve = check(EfficiencyCurves.goBackN());
+        final Curve curve = EfficiencyCurves.goBackN();
         for (final double p : new double[] {.001, .002, .005, .01, .02, .05, .1}) {
             assertNear(curve, "m = 2+2a with backoff", EfficiencyCurves.MEASURED, p, .02);
         }
@@ -63,7 +57,7 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureSelectiveRepeat() {
-        final Curve curve = check(EfficiencyCurves.selective());
+        final Curve curve = EfficiencyCurves.selective();
         for (final double p : EfficiencyCurves.LOSSES) {
             assertNear(curve, "1-p", "measured W = 128", p, .02);
             assertNear(curve, "ideal protocol W = 32", "measured W = 32", p, .15);
@@ -83,7 +77,7 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureNegativeAcknowledgement() {
-        final Curve curve = check(EfficiencyCurves.nak());
+        final Curve curve = EfficiencyCurves.nak();
         for (final double p : new double[] {.001, .01, .02, .05, .1}) {
             assertNear(curve, "1-p", "measured W = 256", p, .04);
         }
@@ -97,7 +91,7 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureForwardErrorCorrection() {
-        final Curve curve = check(EfficiencyCurves.fec());
+        final Curve curve = EfficiencyCurves.fec();
         for (final double p : EfficiencyCurves.LOSSES) {
             assertNear(curve, "model m = 1", "measured m = 1", p, .03);
             assertNear(curve, "model m = 2", "measured m = 2", p, .03);
@@ -106,7 +100,7 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureResidualLossAfterFec() {
-        final Curve curve = check(RecoveryCurves.residual());
+        final Curve curve = RecoveryCurves.residual();
         for (final double p : new double[] {.02, .05, .1, .2}) {
             assertNear(curve, "model m = 1", "measured m = 1", p, .1);
         }
@@ -116,7 +110,7 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureRecovery() {
-        final Curve curve = check(RecoveryCurves.latency());
+        final Curve curve = RecoveryCurves.latency();
         for (final double p : EfficiencyCurves.LOSSES) {
             // A fraction p of the retransmissions is lost too. Selective repeat then needs another RTT and three send
             // intervals; NAK needs a timeout with exponential backoff.
@@ -133,9 +127,10 @@ final class CurvesTest {
 
     @Test
     void shouldMeasureCongestionControl() {
-        final Curve curve = check(ThroughputCurves.curve());
+        final Curve curve = ThroughputCurves.curve();
         for (final double p : new double[] {.005, .01, .02}) {
             assertNear(curve, "Mathis", "measured newreno", p, .25);
+            assertNear(curve, "CUBIC RFC 9438", "measured cubic", p, .25);
         }
         for (final double p : new double[] {.05, .1, .2}) {
             assertNear(curve, "PFTK", "measured newreno", p, .15);
@@ -145,16 +140,16 @@ final class CurvesTest {
     @Test
     void shouldMeasureLostAcknowledgements() {
         final String csv = AdverseLinks.lostAcknowledgements();
-        ReliabilityDoc.checkFile("lost-acknowledgements.csv", csv);
-        ReliabilityDoc.checkTable("lost-acknowledgements", csv);
         csv.lines().skip(1).forEach(line -> assertTrue(line.endsWith(",0.0 %,0.0 %,0.0 %"), line));
     }
 
     @Test
-    void shouldMeasureAShortQueue() {
+    void shouldMeasureAShortQueue() throws IOException {
         final String csv = AdverseLinks.shortQueue();
-        ReliabilityDoc.checkFile("short-queue.csv", csv);
-        ReliabilityDoc.checkTable("short-queue", csv);
+        final String page = Files.readString(Path.of("../docs/transports/arq.md"));
+        csv.lines()
+                .map(line -> "| " + line.replace(",", " | ") + " |")
+                .forEach(row -> assertTrue(page.contains(row), () -> "docs/transports/arq.md lacks " + row));
         final String selective = csv.lines()
                 .filter(line -> line.startsWith("selective"))
                 .findFirst()
@@ -165,8 +160,6 @@ final class CurvesTest {
     @Test
     void shouldMeasureSingleLosses() {
         final String csv = SingleLossTable.csv();
-        ReliabilityDoc.checkFile("single-loss.csv", csv);
-        ReliabilityDoc.checkTable("single-loss", csv);
         csv.lines().skip(1).map(line -> line.split(",")).forEach(cells -> {
             final double formula = Double.parseDouble(cells[3]);
             final double measured = Double.parseDouble(cells[4]);

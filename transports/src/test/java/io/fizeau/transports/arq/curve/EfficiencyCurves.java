@@ -3,8 +3,6 @@ package io.fizeau.transports.arq.curve;
 import io.fizeau.transports.arq.cumulative.CumulativeOptions;
 import io.fizeau.transports.arq.cumulative.GoBackNTransport.GoBackN;
 import io.fizeau.transports.arq.cumulative.StopAndWaitTransport.StopAndWait;
-import io.fizeau.transports.arq.curve.Curve.CurveColumn;
-import io.fizeau.transports.arq.curve.Curve.CurveColumnKind;
 import io.fizeau.transports.arq.nak.FecOptions;
 import io.fizeau.transports.arq.nak.ForwardErrorCorrection;
 import io.fizeau.transports.arq.nak.NakOptions;
@@ -14,14 +12,13 @@ import io.fizeau.transports.arq.selective.SelectiveOptions;
 import io.fizeau.transports.arq.selective.SelectiveRepeat;
 import io.fizeau.transports.link.model.ArqEfficiency;
 import io.fizeau.transports.link.model.LossFormulas;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Link utilization of each protocol as a function of the loss rate. */
 final class EfficiencyCurves {
     static final double[] LOSSES = {.001, .002, .005, .01, .02, .05, .1, .2};
     static final String MEASURED = "measured";
-    private static final String OBSERVED_LOSS = "observed loss";
-    private static final String EFFICIENCY = "efficiency (link utilization)";
     /** The timer's granularity in frames. */
     private static final double GRANULARITY = .1;
     /** RTO limits wide enough to have no effect. */
@@ -44,29 +41,14 @@ final class EfficiencyCurves {
     private EfficiencyCurves() {}
 
     static Curve stopAndWait() {
-        final Curve curve = Curve.of(
-                "stop-and-wait",
-                "Stop-and-wait, a = 1",
-                EFFICIENCY,
-                .4,
-                4,
-                new CurveColumn(OBSERVED_LOSS, CurveColumnKind.NOTE),
-                new CurveColumn("(1-p)/(1+2a)", CurveColumnKind.MODEL),
-                new CurveColumn("with backoff", CurveColumnKind.MODEL),
-                new CurveColumn(MEASURED, CurveColumnKind.MEASURED),
-                new CurveColumn("(1-P)/(1+2a) with ACK loss", CurveColumnKind.MODEL),
-                new CurveColumn("with ACK loss and backoff", CurveColumnKind.MODEL),
-                new CurveColumn("measured with ACK loss", CurveColumnKind.MEASURED));
+        final Curve curve = Curve.of("stop-and-wait", List.of("with backoff", MEASURED, "with ACK loss and backoff", "measured with ACK loss"));
         for (final double p : LOSSES) {
             final TextbookLink.EfficiencyResult one = TextbookLink.run(new StopAndWait(TIMEOUTS), 1, 1, p, 0);
             final TextbookLink.EfficiencyResult both = TextbookLink.run(new StopAndWait(TIMEOUTS), 1, 1, p, p);
             curve.add(
                     p,
-                    one.loss(),
-                    ArqEfficiency.stopAndWait(1, one.loss(), 0),
                     efficiencyWithBackoff(3, 3 + GRANULARITY, one.loss()),
                     one.efficiency(),
-                    ArqEfficiency.stopAndWait(1, both.loss(), both.ackLoss()),
                     efficiencyWithBackoff(3, 3 + GRANULARITY, 1 - (1 - both.loss()) * (1 - both.ackLoss())),
                     both.efficiency());
         }
@@ -82,27 +64,13 @@ final class EfficiencyCurves {
     }
 
     static Curve goBackN() {
-        final Curve curve = Curve.of(
-                "go-back-n",
-                "Go-back-N, a = 10",
-                EFFICIENCY,
-                1,
-                4,
-                new CurveColumn(OBSERVED_LOSS, CurveColumnKind.NOTE),
-                new CurveColumn("m = 1+2a", CurveColumnKind.MODEL),
-                new CurveColumn("m = 2+2a", CurveColumnKind.MODEL),
-                new CurveColumn("m = 2+2a with backoff", CurveColumnKind.MODEL),
-                new CurveColumn(MEASURED, CurveColumnKind.MEASURED));
-        final double textbook = ArqEfficiency.textbookRetransmissions(10);
+        final Curve curve = Curve.of("go-back-n", List.of("m = 2+2a with backoff", MEASURED));
         final double timer = ArqEfficiency.timerRetransmissions(10);
         for (final double p : LOSSES) {
             final TextbookLink.EfficiencyResult result =
                     TextbookLink.run(new GoBackN(TIMEOUTS), 64, 10, p, 0, 4 * TextbookLink.SEGMENTS);
             curve.add(
                     p,
-                    result.loss(),
-                    ArqEfficiency.goBackN(result.loss(), textbook),
-                    ArqEfficiency.goBackN(result.loss(), timer),
                     efficiencyWithBackoff(1, timer, result.loss()),
                     result.efficiency());
         }
@@ -110,24 +78,12 @@ final class EfficiencyCurves {
     }
 
     static Curve selective() {
-        final Curve curve = Curve.of(
-                "selective",
-                "Selective repeat, a = 15.5: 32 segments per RTT",
-                EFFICIENCY,
-                1,
-                4,
-                new CurveColumn(OBSERVED_LOSS, CurveColumnKind.NOTE),
-                new CurveColumn("1-p", CurveColumnKind.MODEL),
-                new CurveColumn("ideal protocol W = 32", CurveColumnKind.IDEAL),
-                new CurveColumn("measured W = 32", CurveColumnKind.MEASURED),
-                new CurveColumn("measured W = 64", CurveColumnKind.MEASURED),
-                new CurveColumn("measured W = 128", CurveColumnKind.MEASURED));
+        final Curve curve = Curve.of("selective", List.of("1-p", "ideal protocol W = 32", "measured W = 32", "measured W = 64", "measured W = 128"));
         for (final double p : LOSSES) {
             final SelectiveRepeat kind = new SelectiveRepeat(SELECTIVE);
             final TextbookLink.EfficiencyResult one = TextbookLink.run(kind, BDP_FRAMES, A_FOR_32_FRAME_RTT, p, 0);
             curve.add(
                     p,
-                    one.loss(),
                     ArqEfficiency.selectiveRepeat(A_FOR_32_FRAME_RTT, one.loss(), BDP_FRAMES),
                     IdealSelectiveRepeat.efficiency(BDP_FRAMES, BDP_FRAMES, p, 10 * TextbookLink.SEGMENTS),
                     one.efficiency(),
@@ -140,27 +96,14 @@ final class EfficiencyCurves {
     }
 
     static Curve nak() {
-        final Curve curve = Curve.of(
-                "nak",
-                "Negative acknowledgement, a = 15.5: 32 segments per RTT",
-                EFFICIENCY,
-                1,
-                4,
-                new CurveColumn(OBSERVED_LOSS, CurveColumnKind.NOTE),
-                new CurveColumn("1-p", CurveColumnKind.MODEL),
-                new CurveColumn("measured W = 64", CurveColumnKind.MEASURED),
-                new CurveColumn("measured W = 128", CurveColumnKind.MEASURED),
-                new CurveColumn("measured W = 256", CurveColumnKind.MEASURED));
+        final Curve curve = Curve.of("nak", List.of("1-p", "measured W = 64", "measured W = 256"));
         for (final double p : LOSSES) {
             final NakBased kind = new NakBased(NAK_OPTIONS);
             final TextbookLink.EfficiencyResult one = TextbookLink.run(kind, 2 * BDP_FRAMES, A_FOR_32_FRAME_RTT, p, 0);
             curve.add(
                     p,
-                    one.loss(),
                     1 - one.loss(),
                     one.efficiency(),
-                    TextbookLink.run(kind, 4 * BDP_FRAMES, A_FOR_32_FRAME_RTT, p, 0)
-                            .efficiency(),
                     TextbookLink.run(kind, 8 * BDP_FRAMES, A_FOR_32_FRAME_RTT, p, 0)
                             .efficiency());
         }
@@ -168,23 +111,12 @@ final class EfficiencyCurves {
     }
 
     static Curve fec() {
-        final Curve curve = Curve.of(
-                "fec",
-                "Forward error correction, k = 8, a = 15.5, W = 256",
-                EFFICIENCY,
-                1,
-                4,
-                new CurveColumn(OBSERVED_LOSS, CurveColumnKind.NOTE),
-                new CurveColumn("model m = 1", CurveColumnKind.MODEL),
-                new CurveColumn("measured m = 1", CurveColumnKind.MEASURED),
-                new CurveColumn("model m = 2", CurveColumnKind.MODEL),
-                new CurveColumn("measured m = 2", CurveColumnKind.MEASURED));
+        final Curve curve = Curve.of("fec", List.of("model m = 1", "measured m = 1", "model m = 2", "measured m = 2"));
         for (final double p : LOSSES) {
             final TextbookLink.EfficiencyResult one = fec(1, p);
             final TextbookLink.EfficiencyResult two = fec(2, p);
             curve.add(
                     p,
-                    one.loss(),
                     fecEfficiency(1, one.loss()),
                     one.efficiency(),
                     fecEfficiency(2, two.loss()),

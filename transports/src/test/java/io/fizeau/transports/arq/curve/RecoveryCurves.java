@@ -2,8 +2,6 @@ package io.fizeau.transports.arq.curve;
 
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.transports.arq.cumulative.GoBackNTransport.GoBackN;
-import io.fizeau.transports.arq.curve.Curve.CurveColumn;
-import io.fizeau.transports.arq.curve.Curve.CurveColumnKind;
 import io.fizeau.transports.arq.nak.FecOptions;
 import io.fizeau.transports.arq.nak.ForwardErrorCorrection;
 import io.fizeau.transports.arq.nak.NakTransport.NakBased;
@@ -16,6 +14,7 @@ import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.model.LossFormulas;
 import io.fizeau.transports.link.model.RecoveryLatency;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -83,19 +82,7 @@ final class RecoveryCurves {
     }
 
     static Curve latency() {
-        final Curve curve = Curve.of(
-                "recovery",
-                "Loss recovery latency (RTT 20 ms, send interval g = 0.5 ms)",
-                "mean recovery latency (ms)",
-                50,
-                2,
-                new CurveColumn("SACK: 1.5 RTT + 3g", CurveColumnKind.MODEL),
-                new CurveColumn("measured selective", CurveColumnKind.MEASURED),
-                new CurveColumn("NAK: 1.5 RTT + g", CurveColumnKind.MODEL),
-                new CurveColumn("measured nak", CurveColumnKind.MEASURED),
-                new CurveColumn("RTO + RTT/2", CurveColumnKind.MODEL),
-                new CurveColumn("measured go-back-n", CurveColumnKind.MEASURED),
-                new CurveColumn("measured fec m = 2", CurveColumnKind.MEASURED));
+        final Curve curve = Curve.of("recovery", List.of("SACK: 1.5 RTT + 3g", "measured selective", "NAK: 1.5 RTT + g", "measured nak", "RTO + RTT/2", "measured go-back-n", "measured fec m = 2"));
         final double sackMs = RecoveryLatency.sackNs(RTT_NS, SEND_INTERVAL_NS, GRANULARITY_NS) / NS_PER_MS;
         final double nakMs = RecoveryLatency.nakNs(RTT_NS, SEND_INTERVAL_NS, 0) / NS_PER_MS;
         final double timeoutNs = RecoveryLatency.retransmissionTimeoutNs(RTT_NS, 0, GRANULARITY_NS, 0);
@@ -115,21 +102,9 @@ final class RecoveryCurves {
     }
 
     static Curve residual() {
-        final Curve curve = Curve.of(
-                        "fec-residual",
-                        "Residual loss after FEC, k = 8",
-                        "fraction of segments that needed a NAK",
-                        1,
-                        6,
-                        new CurveColumn("p: without FEC", CurveColumnKind.MODEL),
-                        new CurveColumn("model m = 1", CurveColumnKind.MODEL),
-                        new CurveColumn("measured m = 1", CurveColumnKind.MEASURED),
-                        new CurveColumn("model m = 2", CurveColumnKind.MODEL),
-                        new CurveColumn("measured m = 2", CurveColumnKind.MEASURED))
-                .logarithmic(4);
+        final Curve curve = Curve.of("fec-residual", List.of("model m = 1", "measured m = 1", "model m = 2", "measured m = 2"));
         for (final double p : EfficiencyCurves.LOSSES) {
             curve.add(
-                    p,
                     p,
                     LossFormulas.fecResidual(BLOCK + 1, 1, p),
                     nakedFraction(1, p),

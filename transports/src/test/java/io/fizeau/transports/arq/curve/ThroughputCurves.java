@@ -1,14 +1,13 @@
 package io.fizeau.transports.arq.curve;
 
 import io.fizeau.core.random.SplitMix64;
-import io.fizeau.transports.arq.curve.Curve.CurveColumn;
-import io.fizeau.transports.arq.curve.Curve.CurveColumnKind;
 import io.fizeau.transports.arq.selective.CongestionAlgorithm;
 import io.fizeau.transports.arq.selective.SelectiveOptions;
 import io.fizeau.transports.arq.selective.SelectiveRepeat;
 import io.fizeau.transports.datagram.session.ProtocolSettings;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.model.TcpThroughput;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -22,18 +21,7 @@ final class ThroughputCurves {
     private ThroughputCurves() {}
 
     static Curve curve() {
-        final Curve curve = Curve.of(
-                        "congestion",
-                        "Congestion control (100 Mbit/s, RTT 20 ms)",
-                        "goodput (Mbit/s)",
-                        100,
-                        2,
-                        new CurveColumn("Mathis", CurveColumnKind.MODEL),
-                        new CurveColumn("PFTK", CurveColumnKind.MODEL),
-                        new CurveColumn("measured newreno", CurveColumnKind.MEASURED),
-                        new CurveColumn("CUBIC RFC 9438", CurveColumnKind.MODEL),
-                        new CurveColumn("measured cubic", CurveColumnKind.MEASURED))
-                .logarithmic(2);
+        final Curve curve = Curve.of("congestion", List.of("Mathis", "PFTK", "measured newreno", "CUBIC RFC 9438", "measured cubic"));
         for (final double p : EfficiencyCurves.LOSSES) {
             curve.add(
                     p,

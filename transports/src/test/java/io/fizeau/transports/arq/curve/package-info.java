@@ -1,7 +1,4 @@
-/**
- * Compares the protocols with analytical models on an ideal link in virtual time.
- * {@link io.fizeau.transports.arq.curve.CurvesTest} checks and generates the curves of docs/studies/reliability.md.
- */
+/** Compares the protocols with analytical models on an ideal link in virtual time. */
 @NullMarked
 package io.fizeau.transports.arq.curve;
 
