@@ -17,8 +17,13 @@ import java.util.stream.Stream;
 
 /**
  * Measures export and query time for many generated runs: a full export, a no-op export, an incremental export of one
- * run, and a regression query. Each of these runs in its own process and reports its peak memory. See docs/reference/store.md for
- * usage.
+ * run, and a regression query. Each of these runs in its own process and reports its peak memory.
+ *
+ * <pre>{@code
+ * ./mvnw -q -Dfast package -pl results
+ * ./mvnw -q -pl results test-compile exec:exec -Dexec.executable=java -Dexec.classpathScope=test \
+ *     -Dexec.args="-cp %classpath io.fizeau.results.store.StoreBenchmark 10000 2 5 100"
+ * }</pre>
  */
 public final class StoreBenchmark {
     /** Compares each run's p99 with the median of the previous twenty. */

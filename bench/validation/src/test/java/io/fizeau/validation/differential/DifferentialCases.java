@@ -79,7 +79,7 @@ abstract class DifferentialCases {
                         fixedCases().keySet().stream().sorted(),
                         IntStream.rangeClosed(1, drawnCaseCount()).mapToObj(Integer::toString))
                 : Stream.of(selection.split(",", -1));
-        return names.map(name -> DynamicTest.dynamicTest(name, () -> check(name)));
+        return names.map(name -> DynamicTest.dynamicTest(name, () -> checkCase(name)));
     }
 
     @AfterEach
@@ -87,7 +87,7 @@ abstract class DifferentialCases {
         System.out.printf("%n%s: %s%n", getClass().getSimpleName(), counts);
     }
 
-    final void check(String name) throws Throwable {
+    final void checkCase(String name) throws Throwable {
         isUndecided = false;
         System.out.printf("%n%s FIZEAU_SEED=%d FIZEAU_CASE=%s%n", getClass().getSimpleName(), SEED, name);
         try {

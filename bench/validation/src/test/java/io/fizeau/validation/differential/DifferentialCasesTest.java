@@ -68,7 +68,7 @@ class DifferentialCasesTest {
             }
         };
         try {
-            cases.check("1");
+            cases.checkCase("1");
             return "right";
         } catch (TestAbortedException e) {
             return e.getMessage().split(":", -1)[0];

@@ -41,7 +41,9 @@ final class EfficiencyCurves {
     private EfficiencyCurves() {}
 
     static Curve stopAndWait() {
-        final Curve curve = Curve.of("stop-and-wait", List.of("with backoff", MEASURED, "with ACK loss and backoff", "measured with ACK loss"));
+        final Curve curve = Curve.of(
+                "stop-and-wait",
+                List.of("with backoff", MEASURED, "with ACK loss and backoff", "measured with ACK loss"));
         for (final double p : LOSSES) {
             final TextbookLink.EfficiencyResult one = TextbookLink.run(new StopAndWait(TIMEOUTS), 1, 1, p, 0);
             final TextbookLink.EfficiencyResult both = TextbookLink.run(new StopAndWait(TIMEOUTS), 1, 1, p, p);
@@ -69,16 +71,15 @@ final class EfficiencyCurves {
         for (final double p : LOSSES) {
             final TextbookLink.EfficiencyResult result =
                     TextbookLink.run(new GoBackN(TIMEOUTS), 64, 10, p, 0, 4 * TextbookLink.SEGMENTS);
-            curve.add(
-                    p,
-                    efficiencyWithBackoff(1, timer, result.loss()),
-                    result.efficiency());
+            curve.add(p, efficiencyWithBackoff(1, timer, result.loss()), result.efficiency());
         }
         return curve;
     }
 
     static Curve selective() {
-        final Curve curve = Curve.of("selective", List.of("1-p", "ideal protocol W = 32", "measured W = 32", "measured W = 64", "measured W = 128"));
+        final Curve curve = Curve.of(
+                "selective",
+                List.of("1-p", "ideal protocol W = 32", "measured W = 32", "measured W = 64", "measured W = 128"));
         for (final double p : LOSSES) {
             final SelectiveRepeat kind = new SelectiveRepeat(SELECTIVE);
             final TextbookLink.EfficiencyResult one = TextbookLink.run(kind, BDP_FRAMES, A_FOR_32_FRAME_RTT, p, 0);
@@ -116,11 +117,7 @@ final class EfficiencyCurves {
             final TextbookLink.EfficiencyResult one = fec(1, p);
             final TextbookLink.EfficiencyResult two = fec(2, p);
             curve.add(
-                    p,
-                    fecEfficiency(1, one.loss()),
-                    one.efficiency(),
-                    fecEfficiency(2, two.loss()),
-                    two.efficiency());
+                    p, fecEfficiency(1, one.loss()), one.efficiency(), fecEfficiency(2, two.loss()), two.efficiency());
         }
         return curve;
     }

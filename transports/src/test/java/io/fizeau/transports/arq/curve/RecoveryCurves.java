@@ -82,7 +82,16 @@ final class RecoveryCurves {
     }
 
     static Curve latency() {
-        final Curve curve = Curve.of("recovery", List.of("SACK: 1.5 RTT + 3g", "measured selective", "NAK: 1.5 RTT + g", "measured nak", "RTO + RTT/2", "measured go-back-n", "measured fec m = 2"));
+        final Curve curve = Curve.of(
+                "recovery",
+                List.of(
+                        "SACK: 1.5 RTT + 3g",
+                        "measured selective",
+                        "NAK: 1.5 RTT + g",
+                        "measured nak",
+                        "RTO + RTT/2",
+                        "measured go-back-n",
+                        "measured fec m = 2"));
         final double sackMs = RecoveryLatency.sackNs(RTT_NS, SEND_INTERVAL_NS, GRANULARITY_NS) / NS_PER_MS;
         final double nakMs = RecoveryLatency.nakNs(RTT_NS, SEND_INTERVAL_NS, 0) / NS_PER_MS;
         final double timeoutNs = RecoveryLatency.retransmissionTimeoutNs(RTT_NS, 0, GRANULARITY_NS, 0);
@@ -102,7 +111,8 @@ final class RecoveryCurves {
     }
 
     static Curve residual() {
-        final Curve curve = Curve.of("fec-residual", List.of("model m = 1", "measured m = 1", "model m = 2", "measured m = 2"));
+        final Curve curve =
+                Curve.of("fec-residual", List.of("model m = 1", "measured m = 1", "model m = 2", "measured m = 2"));
         for (final double p : EfficiencyCurves.LOSSES) {
             curve.add(
                     p,

@@ -21,7 +21,8 @@ final class ThroughputCurves {
     private ThroughputCurves() {}
 
     static Curve curve() {
-        final Curve curve = Curve.of("congestion", List.of("Mathis", "PFTK", "measured newreno", "CUBIC RFC 9438", "measured cubic"));
+        final Curve curve = Curve.of(
+                "congestion", List.of("Mathis", "PFTK", "measured newreno", "CUBIC RFC 9438", "measured cubic"));
         for (final double p : EfficiencyCurves.LOSSES) {
             curve.add(
                     p,

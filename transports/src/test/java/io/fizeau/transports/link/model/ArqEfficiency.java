@@ -12,29 +12,9 @@ package io.fizeau.transports.link.model;
 public final class ArqEfficiency {
     private ArqEfficiency() {}
 
-    /**
-     * Returns the stop-and-wait utilization: {@code (1 - P) / (1 + 2a)} with {@code P = 1 - (1 - p)(1 - pAck)}.
-     *
-     * @param pAck the ACK loss probability.
-     */
-    public static double stopAndWait(final double a, final double p, final double pAck) {
-        RangeChecks.checkAtLeast("a", a, 0);
-        RangeChecks.checkProbability("p", p);
-        RangeChecks.checkProbability("pAck", pAck);
-        return (1 - p) * (1 - pAck) / (1 + 2 * a);
-    }
 
-    /**
-     * Returns the go-back-N utilization: {@code (1 - p) / (1 - p + m p)}. Assumes that the window covers the
-     * bandwidth-delay product and that cumulative ACKs mask ACK loss.
-     *
-     * @param m the frames retransmitted per loss: {@link #textbookRetransmissions} or {@link #timerRetransmissions}.
-     */
-    public static double goBackN(final double p, final double m) {
-        RangeChecks.checkProbability("p", p);
-        RangeChecks.checkAtLeast("m", m, 1);
-        return (1 - p) / (1 - p + m * p);
-    }
+
+
 
     /** Returns the textbook number of go-back-N retransmissions per loss: {@code 1 + 2a}. */
     public static double textbookRetransmissions(final double a) {
