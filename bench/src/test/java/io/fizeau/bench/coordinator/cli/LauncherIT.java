@@ -91,10 +91,10 @@ class LauncherIT {
                 sh(Map.of("SOURCES", Path.of("..").toAbsolutePath().toString()), """
                 ln -sf "$SOURCES/bench/target/benchmarks.jar" tree/lib &&
                 tee 'a run.zip' <"$SOURCES/results/src/test/runs/before.zip" >'tree/a run.zip' &&
-                %s show 'a run.zip'
+                %s show 'a run'
                 """.formatted(invocation));
 
-        assertThat(result.out()).as(result.err()).endsWith("details   " + printed + " show 'a run.zip' --full\n");
+        assertThat(result.out()).as(result.err()).endsWith("details   " + printed + " show 'a run' --full\n");
     }
 
     @Test

@@ -12,10 +12,6 @@ package io.fizeau.transports.link.model;
 public final class ArqEfficiency {
     private ArqEfficiency() {}
 
-
-
-
-
     /** Returns the textbook number of go-back-N retransmissions per loss: {@code 1 + 2a}. */
     public static double textbookRetransmissions(final double a) {
         RangeChecks.checkAtLeast("a", a, 0);

@@ -16,12 +16,6 @@ class ArqEfficiencyTest {
                 .isCloseTo(0.3, within(1e-12));
     }
 
-
-
-
-
-
-
     @Test
     void shouldNameParameterThatIsOutOfRange() {
         assertThatThrownBy(() -> ArqEfficiency.selectiveRepeat(1, 1.5, 3))
