@@ -449,9 +449,24 @@
                   <exclude>META-INF/MANIFEST.MF</exclude>
                   <exclude>META-INF/versions/*/OSGI-INF/MANIFEST.MF</exclude>
                   <exclude>META-INF/maven/**</exclude>
+                  <!-- A library's licence would read as that of the whole jar. The release archive has them all. -->
+                  <exclude>LICENSE*</exclude>
+                  <exclude>THIRD-PARTY</exclude>
+                  <exclude>META-INF/LICENSE*</exclude>
+                  <exclude>META-INF/AL2.0</exclude>
+                  <exclude>META-INF/LGPL2.1</exclude>
                 </excludes>
               </filter>
             </filters>
+            <transformers>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
+                <projectName>Fizeau</projectName>
+                <addHeader>false</addHeader>
+                <encoding>UTF-8</encoding>
+                <!-- The default names the Apache Software Foundation and the current year. -->
+                <copyright>This jar bundles libraries under their own licences: see licenses/THIRD-PARTY.txt in Fizeau's release archive.</copyright>
+              </transformer>
+            </transformers>
           </configuration>
         </plugin>
 
@@ -462,6 +477,11 @@
         </plugin>
 
         <!-- Only in the profile release. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.1</version>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
@@ -586,6 +606,69 @@
       <properties>
         <test.tags>!(${test.tags.ci}) &amp; (${release.tags})</test.tags>
       </properties>
+    </profile>
+
+    <!-- Lists each module's libraries and unpacks their licence files, for bench/src/release/collect-licenses. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>third-party</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>add-third-party</goal>
+                </goals>
+                <configuration>
+                  <force>true</force>
+                  <includedScopes>compile,runtime</includedScopes>
+                  <excludedGroups>io.fizeau</excludedGroups>
+                  <fileTemplate>${maven.multiModuleProjectDirectory}/bench/src/release/libraries.ftl</fileTemplate>
+                  <outputDirectory>${project.build.directory}/third-party</outputDirectory>
+                  <thirdPartyFilename>libraries</thirdPartyFilename>
+                  <failOnMissing>true</failOnMissing>
+                  <failOnBlacklist>true</failOnBlacklist>
+                  <includedLicenses>Apache-2.0|BSD-2-Clause|BSD-3-Clause|EPL-2.0|GPL-2.0-only WITH Classpath-exception-2.0|MIT</includedLicenses>
+                  <licenseMerges>
+                    <licenseMerge>Apache-2.0|Apache 2|Apache 2.0|Apache License Version 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                    <licenseMerge>BSD-2-Clause|BSD 2-Clause License</licenseMerge>
+                    <licenseMerge>BSD-3-Clause|3-Clause BSD License</licenseMerge>
+                    <licenseMerge>CC0-1.0|Public Domain, per Creative Commons CC0</licenseMerge>
+                    <licenseMerge>EPL-2.0|Eclipse Public License v2.0</licenseMerge>
+                    <licenseMerge>GPL-2.0-only WITH Classpath-exception-2.0|GNU General Public License (GPL), version 2, with the Classpath exception</licenseMerge>
+                    <licenseMerge>MIT|MIT License|MIT license|The MIT License</licenseMerge>
+                  </licenseMerges>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>third-party</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <excludeGroupIds>io.fizeau</excludeGroupIds>
+                  <includes>**/*LICENSE*,**/*NOTICE*,THIRD-PARTY,META-INF/AL2.0,META-INF/LGPL2.1</includes>
+                  <useRepositoryLayout>true</useRepositoryLayout>
+                  <outputDirectory>${project.build.directory}/third-party</outputDirectory>
+                  <markersDirectory>${project.build.directory}/third-party/markers</markersDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- The dependency rules, the integration tests and `spotless:apply`. Active unless -Dfast is given. -->

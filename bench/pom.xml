@@ -346,7 +346,7 @@
         <artifactId>maven-shade-plugin</artifactId>
         <configuration>
           <finalName>benchmarks</finalName>
-          <transformers>
+          <transformers combine.children="append">
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
               <mainClass>io.fizeau.bench.coordinator.plain.BenchmarksMain</mainClass>
@@ -370,6 +370,22 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licenses</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${basedir}/src/release/collect-licenses</executable>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
             <executions>
@@ -383,6 +399,7 @@
                   <finalName>fizeau-${project.version}</finalName>
                   <appendAssemblyId>false</appendAssemblyId>
                   <attach>false</attach>
+                  <tarLongFileMode>gnu</tarLongFileMode>
                   <descriptors>
                     <descriptor>src/release/archive.xml</descriptor>
                   </descriptors>

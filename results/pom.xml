@@ -96,7 +96,7 @@
               </excludes>
             </filter>
           </filters>
-          <transformers>
+          <transformers combine.children="append">
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
               <mainClass>io.fizeau.results.cli.ResultsCommand</mainClass>

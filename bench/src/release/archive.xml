@@ -24,6 +24,10 @@
   </files>
   <fileSets>
     <fileSet>
+      <directory>target/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>../core/target</directory>
       <outputDirectory>spi</outputDirectory>
       <includes>

@@ -42,7 +42,7 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
 
     /** The files that the build of an uber-jar drops or merges. */
     private static final Pattern METADATA =
-            Pattern.compile("META-INF/(?!native/).*|.*module-info.class|LICENSE.*|NOTICE.*");
+            Pattern.compile("META-INF/(?!native/).*|.*module-info.class|LICENSE.*|NOTICE.*|THIRD-PARTY");
 
     /** Copies the lists. */
     public LibrarySwap {
