@@ -97,7 +97,8 @@ class TimeSlicesIT {
     @ParameterizedTest
     @CsvSource({"corrupt, roundtrip", "corrupt, openloop", "lose, openloop"})
     void shouldNeverRepeatCorruptionOrLoss(String fault, String suite) throws Exception {
-        String faulty = "tcp-nio+rare?fault=" + fault;
+        // On a busy host, two spinning threads may not reach the faulty response.
+        String faulty = "tcp-nio?wait=select+rare?fault=" + fault;
         try (FizeauProcess fizeau = start(
                 "400ms",
                 "--plugin=" + PluginJar.ofLayer(home, RareFaultLayer.class),
@@ -108,6 +109,7 @@ class TimeSlicesIT {
                 "--strict")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isIn(ExitStatus.FAILED, ExitStatus.INVALID);
         }
+        assertThat(home.resolve("marker")).as("the planted fault").exists();
         Run run = run();
         assertThat(run.rows())
                 .filteredOn(row -> Validity.of(run, row).kinds().stream()
