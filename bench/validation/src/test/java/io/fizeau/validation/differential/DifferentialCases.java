@@ -103,7 +103,7 @@ abstract class DifferentialCases {
             System.out.println("  " + e.getMessage());
             assertThat(count(Outcome.REFUSED)).as("refused cases").isLessThanOrEqualTo(maxRefusedCount());
             throw e;
-        } catch (AssertionError e) {
+        } catch (AssertionError | Exception e) {
             System.out.println("  " + e.getMessage());
             count(Outcome.WRONG);
             throw e;
@@ -175,6 +175,8 @@ abstract class DifferentialCases {
                     * Math.sqrt(1 + 1.0 / REFERENCE_RUNS);
             allowed = Math.max(tolerance.applyAsDouble(centre), spread);
             requirePrecision((measured - spread) / centre, (measured + spread) / centre);
+        } else {
+            requirePrecision(measured / centre, measured / centre);
         }
         assertBetween(measured, centre - allowed, centre + allowed);
     }
