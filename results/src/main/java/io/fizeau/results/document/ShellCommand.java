@@ -12,7 +12,8 @@ public final class ShellCommand {
         return launcher() + ' ' + quoted(List.of(arguments));
     }
 
-    static String launcher() {
+    /** Returns the name by which the user invoked the launcher, quoted if necessary. */
+    public static String launcher() {
         return quoted(System.getProperty("fizeau.command", "./fizeau"));
     }
 

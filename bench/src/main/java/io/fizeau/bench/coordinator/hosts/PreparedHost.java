@@ -20,7 +20,7 @@ record PreparedHost(HostShell host, String home, String address, String manifest
     String launcherScript(final List<String> arguments) {
         // On another host, the caches stay with the copy of this build, not in the login directory.
         final String work = host.isLocal() ? "" : "FIZEAU_WORK=" + ShellCommand.quoted(home) + ' ';
-        return "export " + work + KeyDirectory.ENVIRONMENT_VARIABLE + '='
+        return "export FIZEAU_COMMAND=" + ShellCommand.launcher() + ' ' + work + KeyDirectory.ENVIRONMENT_VARIABLE + '='
                 + ShellCommand.quoted(host.workDirectory() + '/' + KEYS_DIRECTORY) + "; exec "
                 + ShellCommand.quoted(home + "/fizeau") + ' ' + ShellCommand.quoted(arguments);
     }
