@@ -6,6 +6,7 @@ import io
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import tempfile
@@ -122,6 +123,12 @@ class Data:
         rows["title"] = (rows.suite.fillna(rows.benchmark) + ", " + rows.scenario).str.strip(", ")
         rows["scenario"] = [
             " ".join([r.benchmark, *(f"{k}={v}" for k, v in sorted(r.params.items()) if k not in ("transport", "variant"))])
+            for r in rows.itertuples()
+        ]
+        # An abbreviated label identifies a spec only within its run.
+        rows["series"] = [
+            re.sub(r"^\S*\(\S*( #\d+)?", lambda _, spec=r.transport: spec, r.series)
+            if pd.isna(r.variant) and pd.notna(r.transport) else r.series
             for r in rows.itertuples()
         ]
         return rows.sort_values("started_at", kind="stable")

@@ -100,6 +100,13 @@ class TwoRunsTest(unittest.TestCase):
         self.assertEqual(same.machine.nunique(), 1)
         self.assertEqual(different.machine.nunique(), 2)
 
+    def test_history_separates_specs_with_the_same_label(self):
+        rows = self.rows.assign(series="tcp-nio(...) #1 cubic", transport="tcp-nio?a=" + self.rows.run)
+
+        history = dataclasses.replace(self.data, rows=rows).history("p50")
+
+        self.assertEqual(set(history.series), {f"tcp-nio?a={run} cubic" for run in self.data.runs.run})
+
     def test_ranges_name_the_run(self):
         fizeau.plot_ranges(self.ax, self.data.summary(self.rows, "p50"), "p50")
 

@@ -78,7 +78,7 @@ final class ComparisonDocument {
         } else {
             LabeledText.of("legend", legend()).forEach(footer::add);
         }
-        LabeledText.of("specs", rowNames.legend()).forEach(footer::add);
+        LabeledText.of("specs", comparison.labels().legend()).forEach(footer::add);
         return new Document(
                 Document.WIDE_WIDTH,
                 title(),

@@ -63,11 +63,6 @@ public final class RowNames {
         return sharedText;
     }
 
-    /** Returns the meaning of the abbreviated specs in the short names. */
-    List<String> legend() {
-        return labels.specs().size() > 1 ? labels.legend() : List.of();
-    }
-
     /** Returns the benchmark and parameters that distinguish this row from the others. */
     public String shortName(final RowKey row) {
         final List<String> parts = new ArrayList<>();

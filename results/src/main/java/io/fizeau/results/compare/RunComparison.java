@@ -4,8 +4,6 @@ import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.run.DeclaredServerOptions;
-import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.SpecLabels;
@@ -58,13 +56,13 @@ public record RunComparison(
     }
 
     RowNames rowNames() {
-        final List<RowKey> rows =
-                comparisons.stream().map(MetricComparison::row).distinct().toList();
         return new RowNames(
-                rows,
-                new SpecLabels(
-                        DeclaredServerOptions.NONE,
-                        rows.stream().map(RowKey::transport).distinct().toList()));
+                comparisons.stream().map(MetricComparison::row).distinct().toList(), labels());
+    }
+
+    /** Returns the labels that the baseline's first run has in its own tables. */
+    SpecLabels labels() {
+        return SpecLabels.of(base.runs().get(0).manifest());
     }
 
     /** Returns the names of a side's run folders or files, separated by spaces. */

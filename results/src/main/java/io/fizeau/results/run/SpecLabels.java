@@ -1,23 +1,48 @@
 package io.fizeau.results.run;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The labels of transport specs in tables and charts. Immutable.
+ * The labels of a run's transport specs in tables and charts. Immutable.
  *
- * <p>A label omits the options that describe the server. If the rest is long for any spec of a transport, all its
- * labels keep only the values of the options, as in {@code aeron-udp(multicast,max)}, or else only {@code aeron-udp(...)}.
+ * <p>A label omits the options that describe the server. If the rest is long for any spec of a transport, all its labels
+ * abbreviate their options, as in {@code aeron-udp(window=128k,cubic)}, or else omit them, as in {@code aeron-udp(...)}.
  * Specs that would share a label are numbered.
- *
- * @param specs the specs that appear together, without duplicates.
  */
-public record SpecLabels(DeclaredServerOptions serverOptions, List<String> specs) {
-    private static final int MAX_LENGTH = 26;
+public final class SpecLabels {
+    private static final int MAX_SPEC_LENGTH = 26;
+    private static final int MAX_LABEL_LENGTH = 30;
     private static final Pattern OPTIONS = Pattern.compile("\\?([^+]*)");
+
+    private final DeclaredServerOptions serverOptions;
+    private final Map<String, String> labelsBySpec = new LinkedHashMap<>();
+
+    /** Labels the specs that appear together, given in the order of the plan. */
+    public SpecLabels(final DeclaredServerOptions serverOptions, final List<String> specs) {
+        this.serverOptions = serverOptions;
+        final Set<String> longTransports = specs.stream()
+                .filter(spec -> serverOptions.client(spec).length() > MAX_SPEC_LENGTH)
+                .map(spec -> TransportParameter.parse(spec).name())
+                .collect(Collectors.toSet());
+        for (final String spec : specs) {
+            final String client = serverOptions.client(spec);
+            labelsBySpec.put(
+                    spec, longTransports.contains(TransportParameter.parse(spec).name()) ? abbreviate(client) : client);
+        }
+        final Map<String, Long> counts =
+                labelsBySpec.values().stream().collect(Collectors.groupingBy(label -> label, Collectors.counting()));
+        final Map<String, Integer> numbers = new HashMap<>();
+        labelsBySpec.replaceAll((spec, label) ->
+                counts.getOrDefault(label, 0L) > 1 ? label + " #" + numbers.merge(label, 1, Integer::sum) : label);
+    }
 
     /** Returns the labels of a run. */
     public static SpecLabels of(final Manifest manifest) {
@@ -28,54 +53,50 @@ public record SpecLabels(DeclaredServerOptions serverOptions, List<String> specs
 
     /** Returns the label of a spec. Any other text only loses its server options. */
     public String label(final String spec) {
-        if (!specs.contains(spec)) {
-            return serverOptions.client(spec);
-        }
-        final String label = abbreviate(spec);
-        final List<String> namesakes =
-                specs.stream().filter(other -> abbreviate(other).equals(label)).toList();
-        return namesakes.size() > 1 ? label + " #" + (namesakes.indexOf(spec) + 1) : label;
+        return labelsBySpec.getOrDefault(spec, serverOptions.client(spec));
+    }
+
+    /** Returns the client's spec if the label abbreviates it, and otherwise the label. */
+    public String expanded(final String spec) {
+        final String client = serverOptions.client(spec);
+        return label(spec).startsWith(client) ? label(spec) : client;
     }
 
     /** Returns the meaning of each label that abbreviates the options of a client. */
     public List<String> legend() {
-        return specs.stream()
-                .filter(spec -> !abbreviate(spec).equals(serverOptions.client(spec)))
-                .map(spec -> label(spec) + ": " + serverOptions.client(spec))
+        return labelsBySpec.keySet().stream()
+                .filter(spec -> !label(spec).equals(expanded(spec)))
+                .map(spec -> label(spec) + ": " + expanded(spec))
                 .toList();
     }
 
     /** Returns the label and the server options of each spec that has any. */
     public List<String> servers() {
-        return specs.stream()
+        return labelsBySpec.keySet().stream()
                 .filter(spec -> !serverOptions.of(spec).isEmpty())
                 .map(spec -> label(spec) + ": " + DeclaredServerOptions.describe(serverOptions.of(spec)))
                 .toList();
     }
 
-    private String abbreviate(final String spec) {
-        final String client = serverOptions.client(spec);
-        final String name = TransportParameter.parse(spec).name();
-        if (specs.stream()
-                .filter(other -> other.length() > MAX_LENGTH
-                        && TransportParameter.parse(other).name().equals(name))
-                .allMatch(other -> serverOptions.client(other).length() <= MAX_LENGTH)) {
-            return client;
-        }
-        final String values = OPTIONS.matcher(client)
+    private static String abbreviate(final String spec) {
+        final String label = OPTIONS.matcher(spec)
                 .replaceAll(options ->
                         Matcher.quoteReplacement(Stream.of(options.group(1).split("&", -1))
-                                .map(SpecLabels::value)
+                                .map(SpecLabels::abbreviateOption)
                                 .collect(Collectors.joining(",", "(", ")"))));
-        return values.length() <= MAX_LENGTH ? values : OPTIONS.matcher(client).replaceAll("(...)");
+        return label.length() <= MAX_LABEL_LENGTH
+                ? label
+                : OPTIONS.matcher(spec).replaceAll("(...)");
     }
 
-    /** A flag's value means nothing without its name. */
-    private static String value(final String option) {
-        final int separator = option.indexOf('=');
-        if (option.endsWith("=true")) {
-            return option.substring(0, separator);
-        }
-        return option.endsWith("=false") ? '!' + option.substring(0, separator) : option.substring(separator + 1);
+    /** A choice is clear from its value, and a flag from its name. Any other value keeps the first word of its name. */
+    private static String abbreviateOption(final String option) {
+        final String name = option.split("=", 2)[0];
+        final String value = option.substring(option.indexOf('=') + 1);
+        return switch (value) {
+            case "true" -> name;
+            case "false" -> '!' + name;
+            default -> value.matches("[a-z-]+") ? value : name.split("[A-Z]", 2)[0] + '=' + value;
+        };
     }
 }

@@ -324,13 +324,8 @@ final class OutcomeTable {
         final String text = (leadMetrics().size() > 1 ? lead.get().metric().label() + ' ' : "")
                 + lead.get().outcomeText();
         final List<String> parts = new ArrayList<>(List.of(text));
-        if (scenario.baselines().size() > 1) {
-            parts.set(
-                    0,
-                    text + " vs "
-                            + (effect(member).isEmpty()
-                                    ? name(scenario.member(lead.get().baseline()))
-                                    : "without"));
+        if (scenario.baselines().size() > 1 && effect(member).isEmpty()) {
+            parts.set(0, text + " vs " + name(scenario.member(lead.get().baseline())));
         }
         evaluation.comparisons(member).stream()
                 .filter(other -> other.verdict().isDifference() && !isRedundant(other, lead.get()))

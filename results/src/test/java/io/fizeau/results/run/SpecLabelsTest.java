@@ -37,8 +37,9 @@ class SpecLabelsTest {
             value = {
                 "aeron-udp?mtu=8192 | aeron-udp?mtu=8192",
                 "aeron-udp?group=multicast&fc=max | aeron-udp(multicast,max)",
+                "aeron-udp?windowBytes=128k&cc=cubic | aeron-udp(window=128k,cubic)",
                 "netty?tls=true&noDelay=false | netty(tls,!noDelay)",
-                "tcp-nio?wait=select+zstd?level=3 | tcp-nio(select)+zstd(3)",
+                "tcp-nio?wait=select+zstd?level=3 | tcp-nio(select)+zstd(level=3)",
                 "aeron-udp?dir=/dev/shm/$another-driver+lz4 | aeron-udp(...)+lz4"
             })
     void shouldAbbreviateAndExplainOnlyALongSpec(String spec, String label) {
@@ -50,10 +51,10 @@ class SpecLabelsTest {
 
     @Test
     void shouldNumberSpecsWithTheSameValues() {
-        List<String> specs = List.of("tcp-blocking?sendBuffer=128k", "tcp-blocking?receiveBuffer=128k");
+        List<String> specs = List.of("aeron-udp?driverIdle=backoff", "aeron-udp?idle=backoff");
 
         assertThat(specs)
                 .map(new SpecLabels(DECLARED, specs)::label)
-                .containsExactly("tcp-blocking(128k) #1", "tcp-blocking(128k) #2");
+                .containsExactly("aeron-udp(backoff) #1", "aeron-udp(backoff) #2");
     }
 }

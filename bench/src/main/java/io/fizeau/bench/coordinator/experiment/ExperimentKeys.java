@@ -505,7 +505,7 @@ public final class ExperimentKeys {
             OptionGroup.SCHEDULE,
             ValueType.duration(Duration.ofSeconds(1), MAX_STEP_TIME).withDefault(Duration.ofSeconds(1)),
             "TIME",
-            "the measurement time of each fork, extended if a percentile needs more samples; by default at least 50 RTTs");
+            "the measurement time of each fork, extended if a percentile needs more samplesor, unless it is set, to 50 RTTs");
     public static final ExperimentKey<Duration> SWEEP_DURATION = register(
             "duration",
             FOR_SWEEP,

@@ -39,7 +39,8 @@ class DocumentedCommandsTest {
     private static final Pattern FENCED_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern INLINE_CODE = Pattern.compile("`([^`]+)`");
     private static final Pattern GENERATED_TABLE = Pattern.compile("<!-- fizeau: (.*?) -->");
-    private static final Pattern COMMAND = Pattern.compile("(?m)(?:^|[\\s/($])fizeau +((?:--)?[a-z](?:\"[^\"\\n]*\"|.)*?)(?=, |$)");
+    private static final Pattern COMMAND =
+            Pattern.compile("(?m)(?:^|[\\s/($])fizeau +((?:--)?[a-z](?:\"[^\"\\n]*\"|.)*?)(?=, |$)");
     private static final Pattern SPEC = Pattern.compile("([a-z][a-z0-9-]*)\\?(\\w+=[\\w=&.:-]*)");
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|[^\\s'\"])+");
