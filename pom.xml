@@ -908,7 +908,7 @@
               <sourceDirectories>
                 <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
                 <sourceDirectory>${project.basedir}/studies</sourceDirectory>
-                <sourceDirectory>${project.basedir}/validation</sourceDirectory>
+                <sourceDirectory>${project.basedir}/validation/src</sourceDirectory>
               </sourceDirectories>
               <testSourceDirectories>
                 <testSourceDirectory>${project.build.testSourceDirectory}</testSourceDirectory>

@@ -125,8 +125,8 @@ class SuitesIT extends ShortJmhRuns {
                                 .build())
                         .run())
                 .satisfies(thrown -> assertThat(deepestMessage(thrown))
-                        .isEqualTo("impair=loss=1%:delay=1ms needs a link and there is none: start it with ./fizeau run"
-                                + " --impair ..."));
+                        .isEqualTo("impair=loss=1%:delay=1ms needs a link and there is none: start it with 'fizeau run"
+                                + " --impair ...'"));
         assertThatThrownBy(() -> new Runner(options("BlackoutBenchmark")
                                 .param("transport", "tcp-nio")
                                 .build())
