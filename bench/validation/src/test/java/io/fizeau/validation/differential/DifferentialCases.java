@@ -83,8 +83,11 @@ abstract class DifferentialCases {
     }
 
     @AfterEach
-    void printCounts() {
+    final void checkCounts() {
         System.out.printf("%n%s: %s%n", getClass().getSimpleName(), counts);
+        assertThat(counts.getOrDefault(Outcome.UNDECIDED, 0))
+                .as("undecided cases, against the decided ones")
+                .isLessThanOrEqualTo(counts.getOrDefault(Outcome.RIGHT, 0) + counts.getOrDefault(Outcome.WRONG, 0));
     }
 
     final void checkCase(String name) throws Throwable {

@@ -1,6 +1,7 @@
 package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.results.stats.RatioEstimate;
 import java.util.Map;
@@ -69,8 +70,10 @@ class DifferentialCasesTest {
         };
         try {
             cases.checkCase("1");
+            cases.checkCounts();
             return "right";
         } catch (TestAbortedException e) {
+            assertThatThrownBy(cases::checkCounts).hasMessageContaining("undecided cases");
             return e.getMessage().split(":", -1)[0];
         } catch (AssertionError e) {
             return "wrong";
