@@ -25,8 +25,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
@@ -38,14 +38,6 @@ final class ExperimentCommand implements Callable<Integer> {
 
     private final LaunchSettings settings;
     private final ExperimentKind kind;
-
-    @Parameters(
-            paramLabel = "[JAR] [FILE] [-- JMH]",
-            hideParamSyntax = true,
-            description =
-                    "JAR ('run' only): a JMH jar, or a class path such as classes:lib/*:@FILE, to measure instead of Fizeau's suites; FILE: an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
-                            + " arguments after '--' are passed to JMH, such as -r 2s -p connections=4")
-    private List<String> positionalArguments = new ArrayList<>();
 
     @Option(
             names = "--out",
@@ -115,12 +107,30 @@ final class ExperimentCommand implements Callable<Integer> {
         final CommandSpec command = CommandSpec.forAnnotatedObject(new ExperimentCommand(settings, kind));
         command.name(kind.command()).usageMessage().description(description).footer(footer);
         KeyOptions.add(command, ExperimentKeys.ofCommand(kind));
-        return command;
+        return command.addPositional(positionalParameter(kind != ExperimentKind.SWEEP));
+    }
+
+    private static PositionalParamSpec positionalParameter(final boolean takesJar) {
+        final String jar =
+                "JAR: a JMH jar, or a class path such as classes:lib/*:@FILE, to measure instead of Fizeau's suites; ";
+        return PositionalParamSpec.builder()
+                .paramLabel((takesJar ? "[JAR] " : "") + "[FILE] [-- JMH]")
+                .hideParamSyntax(true)
+                .index("0..*")
+                .arity("0..1")
+                .type(List.class)
+                .auxiliaryTypes(String.class)
+                .description((takesJar ? jar : "")
+                        + "FILE: an experiment file in YAML, whose keys are these options in camel case, plus 'variants' and 'perSuite';"
+                        + " arguments after '--' are passed to JMH, such as -r 2s -p connections=4")
+                .build();
     }
 
     @Override
     public Integer call() {
         final List<String> arguments = spec.commandLine().getParseResult().expandedArgs();
+        final List<String> positionalArguments =
+                spec.positionalParameters().get(0).originalStringValues();
         final int jmhCount = arguments.contains("--") ? arguments.size() - arguments.indexOf("--") - 1 : 0;
         final List<String> files = positionalArguments.subList(0, positionalArguments.size() - jmhCount);
         final List<String> jmh = positionalArguments.subList(files.size(), positionalArguments.size());
