@@ -16,6 +16,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import java.util.HashMap;
@@ -34,6 +35,9 @@ class JmhScoreIT extends DifferentialCases {
     private static final String ITERATIONS = " -wi 2 -w 300ms -i 2 -r 300ms";
     private static final String DOUBLES = "ch.randelshofer:fastdoubleparser:0.9.0";
     private static final int FORKS = 12;
+
+    /** Each run of Fizeau starts with the control of its slices, which can take longer than several rounds. */
+    private static final int ROUNDS_PER_RUN = 4;
 
     /** These samples fail on purpose, or wait for JMH's timeout. */
     private static final String BROKEN_SAMPLES = "_0[56]_.*Wrong,_30_";
@@ -102,31 +106,44 @@ class JmhScoreIT extends DifferentialCases {
         double[] own = new double[FORKS];
         for (int fork = 0; fork < FORKS; fork++) {
             JsonNode reference = project.measure(arguments);
-            plain[fork] = reference.at("/primaryMetric/score").asDouble();
-            own[fork] = score(
-                    project.compareWith(
-                            "self",
-                            "--rounds 1 -- " + arguments + " -bm "
-                                    + reference.path("mode").asText()),
-                    "candidate");
+            plain[fork] = score(reference);
+            // Half of the reference's forks precede their run.
+            if (fork % ROUNDS_PER_RUN + 1 == ROUNDS_PER_RUN / 2) {
+                Run run = project.compareWith(
+                        "self",
+                        "--rounds %s -- %s -bm %s"
+                                .formatted(
+                                        ROUNDS_PER_RUN,
+                                        arguments,
+                                        reference.path("mode").asText()));
+                double[] scores = row(run, "candidate").forks().stream()
+                        .mapToDouble(ForkMetrics::score)
+                        .toArray();
+                assertThat(scores).hasSize(ROUNDS_PER_RUN);
+                assertThat(score(run, "candidate"))
+                        .isBetween(Summary.of(scores).min(), Summary.of(scores).max());
+                System.arraycopy(scores, 0, own, fork - fork % ROUNDS_PER_RUN, ROUNDS_PER_RUN);
+            }
         }
         assertNearOne(RatioEstimate.paired(plain, own).withConfidence(0.99));
     }
 
     private void checkGate(String name, GateOutcome expected) throws Exception {
+        // Reference forks that all follow the run can share one slow phase of the host, which their spread would not
+        // show.
+        Map<String, Double> scoresBefore =
+                Map.of("base", plainScore("base", name), "candidate", plainScore("candidate", name));
         Run run = cases(true, JMH).compareWith(cases(false, JMH).classPath(), "--fail-on-regression -- " + name);
 
         RegressionGate gate = RunEvaluation.of(run).gate();
         assertThat(gate.outcome()).as("%s", gate.lines()).isEqualTo(expected);
-        for (String variant : List.of("base", "candidate")) {
-            JmhProject side = cases(variant.equals("candidate"), JMH);
-            assertNearOrWithinSpread(
-                    score(run, variant),
-                    fork -> assertDoesNotThrow(() -> side.measure(name))
-                            .at("/primaryMetric/score")
-                            .asDouble(),
-                    score -> score / 10);
-        }
+        scoresBefore.forEach((variant, before) -> assertNearOrWithinSpread(
+                score(run, variant), fork -> fork == 0 ? before : plainScore(variant, name), score -> score / 10));
+    }
+
+    private double plainScore(String variant, String name) {
+        return score(
+                assertDoesNotThrow(() -> cases(variant.equals("candidate"), JMH).measure(name)));
     }
 
     private void checkNoDifference(JmhProject candidate, String baseline, String name) throws Exception {
@@ -140,12 +157,20 @@ class JmhScoreIT extends DifferentialCases {
         assertNearOne(comparison.ratio());
     }
 
-    /** Returns the table's value in JMH's unit, after checking that the forks in jmh.json give the same. */
-    private static double score(Run run, String variant) {
-        Row row = run.rows().stream()
+    private static Row row(Run run, String variant) {
+        return run.rows().stream()
                 .filter(each -> each.key().variant().equals(variant))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static double score(JsonNode result) {
+        return result.at("/primaryMetric/score").asDouble();
+    }
+
+    /** Returns the table's value in JMH's unit, after checking that the forks in jmh.json give the same. */
+    private static double score(Run run, String variant) {
+        Row row = row(run, variant);
         Row merged = RunReader.read(run.location().resolve("jmh.json")).rows().stream()
                 .filter(each -> each.key().param("fizeau.variant").equals(variant))
                 .findFirst()
