@@ -210,7 +210,7 @@ class ReportInChromiumIT {
 
         assertThat(ticks)
                 .extracting(tick -> tick.get(0).asText())
-                .containsExactly("0 %", "50 %", "90 %", "99 %", "99.9 %");
+                .containsExactly("0 %", "50 %", "90 %", "99 %", "99.9 %", "99.99 %"); // 12 of 120,000 samples lie beyond
         final double decade =
                 ticks.get(3).get(1).asDouble() - ticks.get(2).get(1).asDouble();
         assertThat(decade).isPositive();
