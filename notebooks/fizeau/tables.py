@@ -13,6 +13,7 @@ import tempfile
 
 import numpy as np
 import pandas as pd
+from IPython.display import Markdown
 
 
 def _find_home():
@@ -144,7 +145,7 @@ class Data:
         invalid = rows[~rows.valid]
         table = invalid[[*(["run"] if rows.run.nunique() > 1 else []), "suite", "scenario", "name", "reasons"]]
         table = table.replace("", np.nan).dropna(axis="columns", how="all").reset_index(drop=True)
-        return left_aligned(table) if len(table) else "All plotted rows are valid."
+        return left_aligned(table) if len(table) else Markdown("All plotted rows are valid.")
 
 
 def scenarios(rows, suite, metric, limit=4):
