@@ -208,9 +208,10 @@ class ReportInChromiumIT {
         final JsonNode ticks = chromium.eval("(() => { const u = " + FIRST_PLOT + ".u; const at = u.axes[0]._splits;"
                 + " return at.map((v, i) => [u.axes[0]._values[i], u.valToPos(v, 'x')]); })()");
 
+        // Of a row's 120,000 samples, 12 lie beyond the last tick.
         assertThat(ticks)
                 .extracting(tick -> tick.get(0).asText())
-                .containsExactly("0 %", "50 %", "90 %", "99 %", "99.9 %", "99.99 %"); // 12 of 120,000 samples lie beyond
+                .containsExactly("0 %", "50 %", "90 %", "99 %", "99.9 %", "99.99 %");
         final double decade =
                 ticks.get(3).get(1).asDouble() - ticks.get(2).get(1).asDouble();
         assertThat(decade).isPositive();
