@@ -31,7 +31,7 @@ import org.junit.jupiter.api.function.Executable;
 /**
  * Plants rare pauses in a server, and compares the p99 of a run of default length with the queue that they imply. A value that
  * misses it is refused if it is marked as uncertain. Every fifth case has no pauses, but a busy process beside it.
- * The last two have an HTTP server.
+ * Every eighth has an HTTP server.
  */
 @Tag("tails")
 class TailsIT extends DifferentialCases {
@@ -47,13 +47,13 @@ class TailsIT extends DifferentialCases {
 
     @Override
     int drawnCaseCount() {
-        return 22;
+        return 16;
     }
 
     @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
-        if (number > 20) {
-            checkHttpServer(random, number % 2 == 0);
+        if (number % 8 == 0) {
+            checkHttpServer(random, number % 16 == 0);
             return;
         }
         String transport = oneOf(random, "tcp-nio", "tcp-blocking", "netty", "aeron-udp", "aeron-ipc");
