@@ -11,8 +11,8 @@ public final class FanOutCounters {
     /** The dropped packets of at least {@link LinkPacket#MIN_DATA_BYTES} towards receivers. Behind the switch, each copy counts. */
     public static final String LOST_DATA_PACKETS = "fanOut.lostDataPackets";
 
-    /** The datagrams in which the server repeated data, if its protocol is Aeron. */
-    public static final String AERON_RETRANSMISSIONS = "fanOut.aeronRetransmissions";
+    /** The packets in which the server repeated data, if its protocol is TCP or Aeron. */
+    public static final String RETRANSMISSIONS = "fanOut.retransmissions";
 
     private FanOutCounters() {}
 }

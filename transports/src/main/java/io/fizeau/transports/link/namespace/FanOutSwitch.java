@@ -50,7 +50,7 @@ final class FanOutSwitch {
     private final PacketSink serverSink;
     private final PacketLog capture;
     private final PacketLog observed = new PacketLog();
-    private final AeronRetransmissions aeronRetransmissions = new AeronRetransmissions();
+    private final RetransmissionCounter retransmissions = new RetransmissionCounter();
     private final UnsafeBuffer copy = new UnsafeBuffer(ByteBuffer.allocateDirect(TunForwarder.PACKET_BYTES));
     private long sentPayloadBytes;
     private long observedBytes;
@@ -111,7 +111,7 @@ final class FanOutSwitch {
             return false;
         }
         sentPayloadBytes += length - IpPacket.payloadOffset(packet);
-        aeronRetransmissions.onPacket(packet, length);
+        retransmissions.onPacket(packet, length);
         if (isShared || !isMulticast) {
             final PacketDisposition disposition =
                     offer(isMulticast ? observedReceiver : receiver, packet, length, nowNs);
@@ -245,7 +245,7 @@ final class FanOutSwitch {
                 sentPayloadBytes,
                 FanOutCounters.LOST_DATA_PACKETS,
                 lostDataPackets,
-                FanOutCounters.AERON_RETRANSMISSIONS,
-                aeronRetransmissions.count());
+                FanOutCounters.RETRANSMISSIONS,
+                retransmissions.count());
     }
 }

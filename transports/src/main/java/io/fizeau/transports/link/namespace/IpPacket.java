@@ -35,6 +35,11 @@ final class IpPacket {
         return packet.getByte(PROTOCOL_OFFSET) == UDP && isFirstFragment(packet);
     }
 
+    /** Returns whether the packet has a TCP header. */
+    static boolean startsSegment(final DirectBuffer packet) {
+        return packet.getByte(PROTOCOL_OFFSET) == TCP && isFirstFragment(packet);
+    }
+
     static int source(final DirectBuffer packet) {
         return packet.getInt(SOURCE_OFFSET, ByteOrder.BIG_ENDIAN);
     }
@@ -84,7 +89,7 @@ final class IpPacket {
         return (value >>> Short.SIZE) + (value & WORD_MASK);
     }
 
-    private static int headerBytes(final DirectBuffer packet) {
+    static int headerBytes(final DirectBuffer packet) {
         return (packet.getByte(0) & 0xf) * Integer.BYTES;
     }
 

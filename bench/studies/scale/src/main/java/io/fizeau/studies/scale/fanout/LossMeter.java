@@ -8,7 +8,6 @@ import io.fizeau.bench.fork.load.ScheduledLoad;
 import io.fizeau.bench.fork.recovery.LossPattern;
 import io.fizeau.bench.fork.recovery.LossPlanter;
 import io.fizeau.bench.jmh.SecondaryMetric;
-import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.link.FanOutCounters;
 import io.fizeau.transports.link.LinkClient;
 import java.util.Arrays;
@@ -104,9 +103,10 @@ final class LossMeter {
     }
 
     private List<SecondaryMetric> metrics(final double recoveryNs, final double losses, final ProtocolCounts counts) {
-        final double retransmissions = fixture.meters().traffic().protocol() == WireProtocol.AERON
-                ? fixture.meters().traffic().link().orElseThrow().increase(FanOutCounters.AERON_RETRANSMISSIONS)
-                : counts.retransmissions();
+        final double retransmissions = switch (fixture.meters().traffic().protocol()) {
+            case TCP, AERON -> fixture.meters().traffic().link().orElseThrow().increase(FanOutCounters.RETRANSMISSIONS);
+            case UDP, OTHER -> counts.retransmissions();
+        };
         return List.of(
                 SecondaryMetric.mean(FanOutMetrics.RECOVERY_TIME, recoveryNs),
                 SecondaryMetric.count(FanOutMetrics.LOSSES.id(), losses),
