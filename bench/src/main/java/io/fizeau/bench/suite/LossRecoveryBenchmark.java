@@ -68,6 +68,9 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
     /** The median of five losses tolerates two host stalls. */
     static final int MIN_LOSSES = 5;
 
+    /** A few losses can look like drift by chance, so it must persist up to this number. */
+    private static final int LOSSES_TO_CONFIRM_DRIFT = 20;
+
     /** The change between the halves of an iteration that counts as drift, relative to the recovery time plus one RTT. */
     private static final double MAX_DRIFT = 0.1;
 
@@ -172,23 +175,23 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams iteration) {
         if (iteration.getType() == IterationType.MEASUREMENT) {
-            while (recoveries.size() < MIN_LOSSES) {
+            while (needsMoreLosses(recoveries)) {
                 recover();
             }
             drift(recoveries).ifPresent(partReport::add);
             measuredIterations++;
         }
         fixture.notes().recordThreads();
-        final Recovery typical = median(Recovery::timeNs);
+        final Recovery typical = median(recoveries, Recovery::timeNs);
         IterationMetrics.ofCostMetrics(List.of(
                         SecondaryMetric.mean(RecoverySuite.TIME, (double) typical.timeNs()),
                         SecondaryMetric.mean(
                                 RecoverySuite.ROUND_TRIPS, (double) typical.timeNs() / typical.roundTripNs()),
                         SecondaryMetric.mean(
                                 RecoverySuite.DELAYED,
-                                median(Recovery::delayedMessages).delayedMessages()),
+                                median(recoveries, Recovery::delayedMessages).delayedMessages()),
                         SecondaryMetric.mean(RecoverySuite.EXTRA_BYTES, (double)
-                                median(Recovery::extraBytes).extraBytes()),
+                                median(recoveries, Recovery::extraBytes).extraBytes()),
                         SecondaryMetric.mean(RecoverySuite.ROUND_TRIP, (double) typical.roundTripNs()),
                         SecondaryMetric.count(RecoverySuite.LOSSES.id(), recoveries.size()),
                         // Compilation cannot move a timer, so the check for drift replaces the one for JIT activity.
@@ -197,21 +200,36 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
                 .publish();
     }
 
-    private Recovery median(final ToDoubleFunction<Recovery> value) {
-        return recoveries.stream()
-                .sorted(Comparator.comparingDouble(value))
-                .toList()
-                .get(recoveries.size() / 2);
+    static boolean needsMoreLosses(final List<Recovery> losses) {
+        return losses.size() < MIN_LOSSES
+                || (losses.size() < LOSSES_TO_CONFIRM_DRIFT && drift(losses).isPresent());
     }
 
-    /** Compares the fastest recovery of each half, because a host stall can only add time. */
+    private static Recovery median(final List<Recovery> losses, final ToDoubleFunction<Recovery> value) {
+        return losses.stream()
+                .sorted(Comparator.comparingDouble(value))
+                .toList()
+                .get(losses.size() / 2);
+    }
+
+    private static Recovery fastest(final List<Recovery> losses) {
+        return losses.stream().min(Comparator.comparingLong(Recovery::timeNs)).orElseThrow();
+    }
+
+    private static boolean agree(final Recovery early, final Recovery late) {
+        return Math.abs(late.timeNs() - early.timeNs()) <= MAX_DRIFT * (early.timeNs() + early.roundTripNs());
+    }
+
+    /**
+     * Reports drift if the halves differ in both median and minimum. Host stalls move only the median. A rare fast
+     * recovery moves only the minimum: TCP probes a lost tail early if a delayed ACK leaves two segments in flight.
+     */
     static Optional<ForkFinding> drift(final List<Recovery> losses) {
-        final Comparator<Recovery> byTime = Comparator.comparingLong(Recovery::timeNs);
-        final int half = losses.size() / 2;
-        final Recovery early = losses.subList(0, half).stream().min(byTime).orElseThrow();
-        final Recovery late =
-                losses.subList(half, losses.size()).stream().min(byTime).orElseThrow();
-        if (Math.abs(late.timeNs() - early.timeNs()) <= MAX_DRIFT * (early.timeNs() + early.roundTripNs())) {
+        final List<Recovery> firstHalf = losses.subList(0, losses.size() / 2);
+        final List<Recovery> secondHalf = losses.subList(losses.size() / 2, losses.size());
+        final Recovery early = median(firstHalf, Recovery::timeNs);
+        final Recovery late = median(secondHalf, Recovery::timeNs);
+        if (agree(early, late) || agree(fastest(firstHalf), fastest(secondHalf))) {
             return Optional.empty();
         }
         return Optional.of(new ForkFinding(

@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.fork.recovery.Recovery;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.run.ForkFinding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.IntToLongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +41,32 @@ class RecoverySuiteTest {
     void shouldTellDriftFromAHostStall() {
         assertThat(LossRecoveryBenchmark.drift(recoveries(23, 40, 23, 35, 24))).isEmpty();
         assertThat(LossRecoveryBenchmark.drift(recoveries(23, 24, 30, 31, 35))).isPresent();
+    }
+
+    @Test
+    void shouldNotTakeTwoRandomRecoveryTimesForDrift() {
+        SplittableRandom random = new SplittableRandom(1);
+        for (int fork = 0; fork < 200; fork++) {
+            double fastFraction = random.nextDouble();
+
+            assertThat(driftOfAnIteration(index -> random.nextDouble() < fastFraction ? 42 : 225))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void shouldConfirmDriftThatPersists() {
+        assertThat(driftOfAnIteration(index -> 23 + 3L * index)).isPresent();
+        assertThat(driftOfAnIteration(index -> Math.round(2000 * Math.pow(0.9, index))))
+                .isPresent();
+    }
+
+    private static Optional<ForkFinding> driftOfAnIteration(IntToLongFunction timeMs) {
+        List<Recovery> losses = new ArrayList<>();
+        while (LossRecoveryBenchmark.needsMoreLosses(losses)) {
+            losses.addAll(recoveries(timeMs.applyAsLong(losses.size())));
+        }
+        return LossRecoveryBenchmark.drift(losses);
     }
 
     private static List<Recovery> recoveries(long... timesMs) {

@@ -17,7 +17,11 @@ class RecoveryTimeIT extends DifferentialCases {
     Map<String, Executable> fixedCases() {
         return Map.of(
                 "high-rate",
-                () -> check("aeron-udp", "--sizes 256 --rates 10000 --impair delay=10ms -- -p pattern=gap"));
+                () -> check("aeron-udp", "--sizes 256 --rates 10000 --impair delay=10ms -- -p pattern=gap"),
+                "delayed-ack",
+                () -> check(
+                        "tcp-nio",
+                        "--sizes 11258 --rates 165 --impair delay=5564us:rate=1gbit:queue=1m -- -p pattern=tail"));
     }
 
     @Override
