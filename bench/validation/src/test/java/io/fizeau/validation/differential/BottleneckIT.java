@@ -43,6 +43,8 @@ class BottleneckIT extends DifferentialCases {
                 this::checkServerGc,
                 "stalling-service",
                 this::checkStallingService,
+                "send-buffer",
+                this::checkSendBuffer,
                 "slow-reader",
                 () -> check(
                         Bottleneck.RECEIVER,
@@ -222,6 +224,14 @@ class BottleneckIT extends DifferentialCases {
             CommandResult.refuse("unknown");
         }
         assertThat(diagnosis.bottleneck()).isEqualTo(planted);
+    }
+
+    /** TCP_INFO counts little of this wait, so the diagnosis needs the size of the buffer. */
+    private void checkSendBuffer() throws Exception {
+        CommandResult result = fizeau(
+                "run --suites throughput --transports tcp-blocking?sendBuffer=80k --sizes 2992 --impair %s%s",
+                "delay=16ms:rate=200mbit:queue=2m", ON_LINK);
+        assertThat(result.diagnosis().bottleneck()).isEqualTo(Bottleneck.WINDOW);
     }
 
     private Path templateJar() throws IOException {
