@@ -117,9 +117,7 @@ final class RateRules {
                     Bottleneck.WINDOW,
                     row.text(WINDOW) + " per " + row.text(RTT) + " allows " + NumberFormats.significant(mbit)
                             + " Mbit/s"
-                            + (used < FULL_WINDOW
-                                    ? "; the sender gets " + Math.round(100 * used) + "% of that between window updates"
-                                    : "")));
+                            + (used < FULL_WINDOW ? "; the sender gets " + Math.round(100 * used) + "% of that" : "")));
         }
         return Diagnosis.when(
                 row.get(WINDOW_LIMITED) >= (hasLosses ? FULL_WINDOW : MIN_USED_WINDOW),
