@@ -39,9 +39,7 @@ class FlowShareIT extends DifferentialCases {
     }
 
     private void check(String transport, int messageBytes, DrawnLink link) throws Exception {
-        CommandResult result =
-                fizeau("run --suites competing --transports %s --sizes %s --impair %s", transport, messageBytes, link);
-        result.finding("SHARE_NOT_CONVERGED").ifPresent(CommandResult::refuse);
+        CommandResult result = compete("--transports %s --sizes %s --impair %s", transport, messageBytes, link);
         int warmUpSeconds = result.seconds("warmupTime");
         int seconds = result.seconds("measurementTime");
         assertNearOrWithinSpread(
@@ -56,8 +54,7 @@ class FlowShareIT extends DifferentialCases {
 
     /** A packet is captured as it enters the link. So the time until its ACK is the queueing delay plus one propagation delay. */
     private void checkQueueingDelay(DrawnLink link) throws Exception {
-        CommandResult result =
-                fizeau("run --suites competing --transports tcp-nio --pcap --impair %s -- -p maxExtension=0s", link);
+        CommandResult result = compete("--transports tcp-nio --pcap --impair %s -- -p maxExtension=0s", link);
         List<CapturedPacket> packets = CapturedPacket.read(result.folder());
         double startMs = packets.get(packets.size() - 1).timeMs() - 1e3 * result.seconds("measurementTime");
         double expectedMs = packets.stream()
@@ -69,5 +66,12 @@ class FlowShareIT extends DifferentialCases {
                         .orElseThrow()
                 - link.delayUs() / 1e3;
         assertBetween(result.value("competing:queueingDelay") / 1e6, 0.9 * expectedMs, 1.1 * expectedMs);
+    }
+
+    /** Runs the suite. A row whose shares did not converge has no value, so its case is refused. */
+    private CommandResult compete(String options, Object... arguments) throws Exception {
+        CommandResult result = fizeau("run --suites competing " + options, arguments);
+        result.finding("SHARE_NOT_CONVERGED").ifPresent(CommandResult::refuse);
+        return result;
     }
 }
