@@ -54,7 +54,7 @@ class FlowShareIT extends DifferentialCases {
 
     /** A packet is captured as it enters the link. So the time until its ACK is the queueing delay plus one propagation delay. */
     private void checkQueueingDelay(DrawnLink link) throws Exception {
-        CommandResult result = compete("--transports tcp-nio --pcap --impair %s -- -p maxExtension=0s", link);
+        CommandResult result = compete("--transports tcp-nio --pcap --impair %s", link);
         List<CapturedPacket> packets = CapturedPacket.read(result.folder());
         double startMs = packets.get(packets.size() - 1).timeMs() - 1e3 * result.seconds("measurementTime");
         double expectedMs = packets.stream()
