@@ -3,6 +3,7 @@ package io.fizeau.validation;
 import static io.fizeau.validation.KnownAnswerRun.minScore;
 import static io.fizeau.validation.KnownAnswerRun.onlyFork;
 
+import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.results.metric.ForkMetric;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.Row;
@@ -21,12 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the costs of the harness with code that bypasses it; see {@code docs/accuracy.md}. */
 class HarnessOverheadIT extends KnownAnswers {
+    private static final String WARM_UP_LIMIT = "-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + "=20000";
     private static final String VARIANTS = """
             variants:
-              hand-written: {}
+              hand-written:
+                jvmArgs: %1$s
               spi:
-                jvmArgs: -D%s=true
-            """.formatted(HandWrittenBenchmark.THROUGH_SPI_PROPERTY);
+                jvmArgs: %1$s -D%2$s=true
+            """.formatted(WARM_UP_LIMIT, HandWrittenBenchmark.THROUGH_SPI_PROPERTY);
 
     private static final int CLOCK_READS_PER_MESSAGE = 4;
 

@@ -1,12 +1,15 @@
 package io.fizeau.validation.handwritten;
 
+import io.fizeau.bench.fork.fixture.AdaptiveWarmUp;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.suite.BaseBenchmark;
 import io.fizeau.bench.suite.PinnedBenchmark;
 import io.fizeau.core.settings.SendMode;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -33,6 +36,8 @@ public class HandWrittenBenchmark extends BaseBenchmark {
     public static final String THROUGH_SPI_PROPERTY = "fizeau.throughSpi";
 
     private static final int BATCH_SIZE = 1_000;
+    private static final int WARM_UP_BATCH_SIZE = 100;
+    private static final long WARM_UP_PHASE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The client and server, which subclasses open. It has no fixtures at {@code Level.Iteration}, which would prevent time slices. */
     @State(Scope.Thread)
@@ -61,6 +66,18 @@ public class HandWrittenBenchmark extends BaseBenchmark {
             }
         }
 
+        /**
+         * Repeats an operation until the JIT compilers of client and server are idle, as the suites do, if the fork has a warm-up limit.
+         * The SPI has more code to compile, so a fixed time would count its longer warm-up as overhead.
+         */
+        static void warmUp(final Runnable operation) {
+            final ProcessHandle fork = ProcessHandle.current();
+            final List<Long> pids = Stream.concat(Stream.of(fork), fork.children())
+                    .map(ProcessHandle::pid)
+                    .toList();
+            AdaptiveWarmUp.runWithProcesses(pids, () -> {}, operation, () -> {});
+        }
+
         /** Closes client and server. */
         @TearDown(Level.Trial)
         public void close() {
@@ -86,6 +103,7 @@ public class HandWrittenBenchmark extends BaseBenchmark {
                             HandWrittenTrial.ofRoundTrips(
                                     HandWrittenType.parse(loop), messageBytes, clientCpu, serverCpu),
                             HandWrittenTrial::connectRoundTrips);
+            warmUp(roundTripClient::roundTrip);
         }
 
         @Override
@@ -106,6 +124,7 @@ public class HandWrittenBenchmark extends BaseBenchmark {
         public String sends;
 
         private ThroughputClient throughputClient;
+        private long phaseStartNs = System.nanoTime();
 
         /** Opens client and server. */
         @Setup(Level.Trial)
@@ -117,6 +136,16 @@ public class HandWrittenBenchmark extends BaseBenchmark {
                             HandWrittenTrial.ofOneWay(
                                     HandWrittenType.parse(loop), sendMode, messageBytes, clientCpu, serverCpu),
                             HandWrittenTrial::connectOneWay);
+            warmUp(this::advanceInPhases);
+        }
+
+        /** The SPI's client adapts the interval between credits to the rate of the previous phase. */
+        private void advanceInPhases() {
+            throughputClient.advance(WARM_UP_BATCH_SIZE);
+            if (System.nanoTime() - phaseStartNs > WARM_UP_PHASE_NS) {
+                throughputClient.drain();
+                phaseStartNs = System.nanoTime();
+            }
         }
 
         @Override

@@ -6,16 +6,12 @@ import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.ClosedLoop;
 import io.fizeau.bench.fork.load.CreditBasedStream;
 import io.fizeau.bench.protocol.MessageCheck;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The load generators of the suites, behind the interfaces of the hand-written loops. One benchmark method then measures
  * either, so that the two can be compared in time slices. Each client owns its server, and is confined to the measuring thread.
  */
 public final class SpiClients {
-    private static final int WARM_UP_PHASES = 20;
-    private static final long WARM_UP_PHASE_NS = TimeUnit.MILLISECONDS.toNanos(50);
-
     private SpiClients() {}
 
     /** Starts a server and returns the client of the {@code roundtrip} suite, which the caller closes. */
@@ -43,7 +39,7 @@ public final class SpiClients {
         final StreamTrial trial = StreamTrial.open(settings);
         final CreditBasedStream stream = trial.stream();
         stream.begin(MessageCheck.SEQUENCE);
-        final ThroughputClient client = new ThroughputClient() {
+        return new ThroughputClient() {
             @Override
             public long advance(final long messageCount) {
                 return stream.advance(messageCount);
@@ -60,11 +56,5 @@ public final class SpiClients {
                 trial.close();
             }
         };
-        // Each phase adapts the interval between credits to the rate of the previous one, as in the suite's warm-up.
-        for (int phase = 0; phase < WARM_UP_PHASES; phase++) {
-            stream.leadIn(System.nanoTime() + WARM_UP_PHASE_NS);
-            client.drain();
-        }
-        return client;
     }
 }
