@@ -2,13 +2,17 @@ package io.fizeau.results.cli;
 
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,6 +24,48 @@ final class RunResolver {
     private RunResolver() {}
 
     /**
+     * Resolves arguments of the form {@code [NAME=]RUN}, where RUN is anything that {@link #resolve} accepts, or a
+     * directory of runs and JMH JSON files, which expands to its entries in order of name. An existing path is never
+     * split.
+     *
+     * @param runsDirectory the runs directory.
+     */
+    static List<RunArgument> resolveAll(final Path runsDirectory, final List<String> arguments) {
+        final List<RunArgument> runs = new ArrayList<>();
+        for (final String argument : arguments) {
+            final int separator = argument.indexOf('=');
+            final boolean isNamed = separator > 0 && !exists(resolve(runsDirectory, argument));
+            if (isNamed && separator == argument.length() - 1) {
+                throw new ResultsException("'" + argument + "' names no run: the form is NAME=RUN");
+            }
+            final String name = isNamed ? argument.substring(0, separator) : "";
+            expand(resolve(runsDirectory, isNamed ? argument.substring(separator + 1) : argument))
+                    .forEach(location -> runs.add(new RunArgument(name, location)));
+        }
+        return runs;
+    }
+
+    private static List<Path> expand(final Path location) {
+        if (!Files.isDirectory(location) || RunReader.isRunFolder(location)) {
+            return List.of(location);
+        }
+        final List<Path> runs = list(
+                location,
+                entry -> Files.isDirectory(entry)
+                        ? RunReader.isRunFolder(entry)
+                        : isPacked(entry) || entry.toString().endsWith(".json"));
+        return runs.isEmpty() ? List.of(location) : runs;
+    }
+
+    private static boolean exists(final Path location) {
+        return Files.exists(location) || PackedRun.resolveArchive(location).isPresent();
+    }
+
+    private static boolean isPacked(final Path entry) {
+        return !PackedRun.stripExtension(entry).equals(entry);
+    }
+
+    /**
      * Resolves the argument as a path, a name in the runs directory, {@value #LATEST}, or the label of a run (the
      * newest wins).
      *
@@ -29,8 +75,7 @@ final class RunResolver {
         try {
             final Path path = Path.of(argument);
             for (final Path candidate : List.of(path, runsDirectory.resolve(path))) {
-                if (Files.exists(candidate)
-                        || PackedRun.resolveArchive(candidate).isPresent()) {
+                if (exists(candidate)) {
                     return PackedRun.stripExtension(candidate);
                 }
             }
@@ -81,15 +126,18 @@ final class RunResolver {
                     runsDirectory
                             + ": the directory does not exist, so there is no run yet: 'fizeau run' creates one, and results/reference has examples");
         }
-        try (Stream<Path> entries = Files.list(runsDirectory)) {
-            return entries.filter(entry -> Files.isDirectory(entry)
-                            || !PackedRun.stripExtension(entry).equals(entry))
+        return list(runsDirectory, entry -> Files.isDirectory(entry) || isPacked(entry));
+    }
+
+    private static List<Path> list(final Path directory, final Predicate<Path> isRun) {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.filter(isRun)
                     .map(PackedRun::stripExtension)
                     .filter(folder -> !folder.getFileName().toString().startsWith("."))
                     .sorted(Comparator.comparing(folder -> folder.getFileName().toString()))
                     .toList();
         } catch (final IOException e) {
-            throw ResultsException.unreadable(runsDirectory, e);
+            throw ResultsException.unreadable(directory, e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.fizeau.results.cli;
 
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,11 @@ final class RunsDirectoryOption {
 
     Path resolve(final String argument) {
         return RunResolver.resolve(directory, argument);
+    }
+
+    /** Resolves arguments of the form {@code [NAME=]RUN}; see {@link RunResolver#resolveAll}. */
+    List<RunArgument> resolveAll(final List<String> arguments) {
+        return RunResolver.resolveAll(directory, arguments);
     }
 
     Run read(final String argument) {

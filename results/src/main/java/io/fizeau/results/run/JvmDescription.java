@@ -37,7 +37,7 @@ public record JvmDescription(String version, String collector, List<String> opti
                 ", ", version.isEmpty() ? "" : "JDK " + version, collector, String.join(" ", options));
     }
 
-    private static String valueOrEmpty(final Map<String, String> jvm, final String name) {
+    static String valueOrEmpty(final Map<String, String> jvm, final String name) {
         final String value = jvm.getOrDefault(name, "").strip();
         return value.startsWith("unavailable") ? "" : value;
     }

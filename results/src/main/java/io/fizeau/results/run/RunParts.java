@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * part performs an independent search. The parts of a jar's run have different benchmarks, and share their round numbers. Not thread-safe.
  */
 public final class RunParts {
-    private static final String JOB = "job.json";
+    static final String JOB = "job.json";
     private static final String MANIFEST = "manifest.json";
     private static final String PARTS = "parts";
     private static final String FORKS = "forks";

@@ -1,6 +1,7 @@
 package io.fizeau.results.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Reads a run folder, a packed run or a JMH JSON file, tolerating partial data. A fork with a missing or corrupt file
@@ -77,6 +79,30 @@ public final class RunReader {
         return RunParts.isSubmitted(files)
                 ? new RunParts(files).manifest()
                 : JsonFile.read(files.file(MANIFEST), Manifest.SCHEMA);
+    }
+
+    /**
+     * Reads only the manifest, which is a placeholder for a JMH JSON file.
+     *
+     * @throws ResultsException if the location or its manifest cannot be read.
+     */
+    public static Manifest readManifest(final Path location) {
+        final RunFiles files = RunFiles.open(location);
+        return ResultsException.isolate(
+                location,
+                () -> RunParts.isSubmitted(files) || (!files.isSingleFile() && files.contains(MANIFEST))
+                        ? ManifestReader.read(manifestJson(files), files)
+                        : placeholder(files));
+    }
+
+    /** Returns whether a directory directly contains the files of a run. It does not validate them. */
+    public static boolean isRunFolder(final Path directory) {
+        return Stream.of(MANIFEST, RunParts.JOB, "jmh", "jmh.json").map(directory::resolve).anyMatch(Files::exists);
+    }
+
+    private static Manifest placeholder(final RunFiles files) {
+        return ManifestReader.placeholder(
+                String.valueOf(files.location().getFileName()), files.isSingleFile() ? "" : "manifest.json is missing");
     }
 
     private Run parse(final RunFiles files) {
@@ -201,8 +227,7 @@ public final class RunReader {
             throw new ResultsException(
                     location, problems.isEmpty() ? "contains no forks: nothing was measured" : problems.get(0));
         }
-        final Manifest manifest = ManifestReader.placeholder(
-                String.valueOf(location.getFileName()), files.isSingleFile() ? "" : "manifest.json is missing");
+        final Manifest manifest = placeholder(files);
         return new Run(files.location(), files, manifest, false, rows(rows, manifest), problems, List.of());
     }
 

@@ -7,6 +7,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.HostDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
@@ -41,13 +42,11 @@ final class RunHeader {
 
     /** Returns the first line of the default output: the machine, the JVM, the network and the duration. */
     String headline() {
-        final String cpuCount = valueOrEmpty(manifest.host(), "availableProcessors");
-        final String cpuModel =
-                valueOrEmpty(manifest.host(), "cpuModel").replaceAll("\\((R|TM)\\)| (CPU|Processor)\\b| @.*", "");
+        final HostDescription host = HostDescription.of(manifest.host());
         final String cpus = Document.joinNonEmpty(
                 " ",
-                cpuCount.isEmpty() ? "" : "on " + cpuCount + (cpuCount.equals("1") ? " CPU" : " CPUs"),
-                cpuModel.isEmpty() ? "" : '(' + cpuModel + ')');
+                host.cpuCount().isEmpty() ? "" : "on " + host.cpuCount(),
+                host.cpu().isEmpty() ? "" : '(' + host.cpu() + ')');
         final String jvm = JvmSummary.sharedText(run);
         final RoundCounts rounds = manifest.rounds();
         return incompletePrefix(Document.joinNonEmpty(", ", manifest.incompleteReason(), roundCounts(rounds)))
@@ -149,15 +148,9 @@ final class RunHeader {
     }
 
     String machine() {
-        final String cpuCount = valueOrEmpty(manifest.host(), "availableProcessors");
-        final String kernel =
-                valueOrEmpty(manifest.host(), "kernel").replaceFirst("^Linux version (\\S+).*$", "Linux $1");
+        final HostDescription host = HostDescription.of(manifest.host());
         return Document.joinNonEmpty(
-                ", ",
-                valueOrEmpty(manifest.host(), "cpuModel"),
-                cpuCount.isEmpty() ? "" : cpuCount + (cpuCount.equals("1") ? " CPU" : " CPUs"),
-                kernel.lines().findFirst().orElse(""),
-                jdks());
+                ", ", valueOrEmpty(manifest.host(), "cpuModel"), host.cpuCount(), host.kernel(), jdks());
     }
 
     private String jdks() {
