@@ -75,8 +75,8 @@ final class MemoryRun implements RunWriter {
                 Objects.requireNonNull(outcome.result()).getPrimaryResult().getScore();
         JmhMetric primary =
                 new JmhMetric(score, 0, Map.of(), "ns/op", List.of(new ForkData(List.of(score), List.of())));
-        JmhResult result =
-                new JmhResult(row.benchmark(), "avgt", 1, "", Map.of(), primary, Map.of(), Map.of(), Map.of());
+        JmhResult result = new JmhResult(
+                row.benchmark(), "avgt", 1, "", List.of(), Map.of(), primary, Map.of(), Map.of(), Map.of());
         ForkEntry entry = new ForkEntry(forkCount++, round, "", key, true, "", outcome.notes(), List.of());
         forks.computeIfAbsent(key, any -> new ArrayList<>()).add(new ForkResult(entry, Optional.of(result), 0));
     }

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +84,7 @@ public final class JmhReader {
         String mode = "";
         String jdkVersion = "";
         String vmName = "";
-        String jvmArgs = "";
+        final List<String> jvmArgs = new ArrayList<>();
         int threads = 1;
         Map<String, String> params = Map.of();
         JmhMetric primary = null;
@@ -97,7 +97,7 @@ public final class JmhReader {
                 case "mode" -> mode = readText(json);
                 case "jdkVersion" -> jdkVersion = readText(json);
                 case "vmName" -> vmName = readText(json);
-                case "jvmArgs" -> jvmArgs = readJvmOptions(json);
+                case "jvmArgs" -> readJvmOptions(json, jvmArgs);
                 case "warmupIterations", "measurementIterations" ->
                     iterationSettings.put(field, Long.toString(readLong(json, 0)));
                 case "warmupTime", "measurementTime" -> iterationSettings.put(field, readText(json));
@@ -119,6 +119,7 @@ public final class JmhReader {
                 mode,
                 threads,
                 jdkVersion,
+                List.copyOf(jvmArgs),
                 params,
                 primary,
                 secondary,
@@ -126,20 +127,20 @@ public final class JmhReader {
                         JmhResult.MODE, mode,
                         JmhResult.JDK, jdkVersion,
                         JmhResult.VM, vmName,
-                        JmhResult.JVM_ARGS, jvmArgs),
+                        JmhResult.JVM_ARGS, conditionOf(jvmArgs)),
                 Map.copyOf(iterationSettings));
     }
 
     /** Keeps only the -X options, because system properties may name temporary files that differ between forks. */
-    private String readJvmOptions(final JsonParser json) throws IOException {
-        final StringJoiner options = new StringJoiner(" ");
+    private static String conditionOf(final List<String> jvmArgs) {
+        return jvmArgs.stream().filter(option -> option.startsWith("-X")).collect(Collectors.joining(" "));
+    }
+
+    private void readJvmOptions(final JsonParser json, final List<String> options) throws IOException {
         forEachElement(json, () -> {
-            final String option = readText(json);
-            if (option.startsWith("-X")) {
-                options.add(option);
-            }
+            budget.reserve(ARRAY_BYTES);
+            options.add(readText(json));
         });
-        return options.toString();
     }
 
     private void readSecondaryMetrics(final JsonParser json, final Map<String, JmhMetric> metrics) throws IOException {

@@ -1,6 +1,7 @@
 package io.fizeau.results.run;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param mode {@code thrpt}, {@code avgt}, {@code sample} or {@code ss}.
  * @param threads the number of benchmark threads.
  * @param jdkVersion the JDK of the forks.
+ * @param jvmArgs the JVM options of the forks, in command line order.
  * @param params the {@code @Param} values.
  * @param primary the primary result.
  * @param secondary the results of profilers and counters, by label.
@@ -24,6 +26,7 @@ public record JmhResult(
         String mode,
         int threads,
         String jdkVersion,
+        List<String> jvmArgs,
         Map<String, String> params,
         JmhMetric primary,
         Map<String, JmhMetric> secondary,

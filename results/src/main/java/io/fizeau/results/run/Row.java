@@ -33,6 +33,26 @@ public record Row(RowKey key, List<ForkResult> forks, Optional<SuiteDescriptor> 
     }
 
     /**
+     * Returns the JVM of the benchmark, also for a plain JMH file. It has what all successful forks share.
+     *
+     * @return empty if every fork failed, or no result describes its JVM.
+     */
+    public Optional<JvmDescription> jvm() {
+        return sharedJvm(JvmDescription::ofClient);
+    }
+
+    /** Returns the JVM of the row's server, like {@link #jvm()}; empty if the forks started no server JVM. */
+    public Optional<JvmDescription> serverJvm() {
+        return sharedJvm(JvmDescription::ofServer);
+    }
+
+    private Optional<JvmDescription> sharedJvm(final Function<ForkResult, Optional<JvmDescription>> side) {
+        return successfulForks().stream()
+                .flatMap(fork -> side.apply(fork).stream())
+                .reduce(JvmDescription::sharedWith);
+    }
+
+    /**
      * Returns the key with the named {@link JmhResult#conditions()} added as parameters; unchanged if every fork
      * failed.
      */

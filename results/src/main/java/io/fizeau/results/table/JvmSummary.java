@@ -40,7 +40,9 @@ final class JvmSummary {
                 .toList();
         return new JvmDescription(
                         jvm.version(),
+                        jvm.vmName(),
                         jvm.collector(),
+                        jvm.maxHeapBytes(),
                         jvm.options().stream()
                                 .filter(option -> forkOptions.stream().allMatch(options -> options.contains(option))
                                         || forkOptions.stream().noneMatch(options -> options.contains(option)))
