@@ -38,6 +38,7 @@ public final class RunEvaluation {
     private final List<Scenario> scenarios;
     private final Map<RowKey, RunRow> rows = new HashMap<>();
     private final Map<RowKey, Scenario> scenarioByRow = new HashMap<>();
+    private final Map<RowKey, Integer> rowIndexes = new HashMap<>();
     private final List<MetricComparison> comparisons;
     private final Map<RowKey, List<MetricComparison>> byRow;
     private final Map<RowKey, List<MetricComparison>> byBaseline;
@@ -47,6 +48,7 @@ public final class RunEvaluation {
         this.checks = options;
         scenarios = ScenarioGrouper.group(run, baseline);
         run.rows().forEach(row -> rows.put(row.key(), new RunRow(row.key(), run, row, Validity.of(run, row))));
+        run.rows().forEach(row -> rowIndexes.put(row.key(), rowIndexes.size()));
         final List<RowPairing> pairings = new ArrayList<>();
         for (final Scenario scenario : scenarios) {
             for (final ScenarioMember member : scenario.members()) {
@@ -221,6 +223,11 @@ public final class RunEvaluation {
     public String fullName(final RowKey row) {
         final Scenario scenario = scenario(row);
         return scenario.member(row).name() + (scenario.fullTitle().isEmpty() ? "" : " (" + scenario.fullTitle() + ')');
+    }
+
+    /** Returns the index of a row of the run in {@link Run#rows()}. */
+    public int rowIndex(final RowKey row) {
+        return Objects.requireNonNull(rowIndexes.get(row));
     }
 
     /** Returns the scenario of a row of the run. */

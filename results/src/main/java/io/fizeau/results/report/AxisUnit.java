@@ -1,15 +1,19 @@
 package io.fizeau.results.report;
 
 /** The unit of a chart axis. */
-enum AxisUnit {
+public enum AxisUnit {
     /** Nanoseconds, displayed in a unit that suits the magnitude. */
     TIME,
-    /** A rate or count. */
+    /** A count per second. */
     COUNT,
+    /** Bytes. */
+    BYTES,
     /** Megabits per second. */
     MBIT,
     /** Percent. */
     PERCENT,
+    /** A ratio of two values. */
+    RATIO,
     /** A plain number. */
     NUMBER;
 }

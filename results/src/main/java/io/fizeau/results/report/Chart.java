@@ -1,19 +1,59 @@
 package io.fizeau.results.report;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.Document;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A line chart.
+ * The description of a chart, from which a renderer draws it without computing anything. Its texts come from a run, and are
+ * untrusted. Immutable.
  *
+ * @param name the kind of chart, such as {@code timeline}; several charts of a run may share it.
  * @param description a short explanation for the caption; may be empty.
- * @param categories the categories of the x axis; empty if it is numeric.
- * @param series in legend order, at least one.
+ * @param categories the categories of the x axis; empty if it is numeric. An x value is then an index, and its fraction an offset
+ *     within the category.
+ * @param series in legend order.
+ * @param isHorizontal whether the categories run downwards and y to the right, which suits long names.
  */
-record Chart(
-        String title, String description, ChartAxis x, ChartAxis y, List<String> categories, List<ChartSeries> series) {
+public record Chart(
+        String name,
+        String title,
+        String description,
+        ChartAxis x,
+        ChartAxis y,
+        List<String> categories,
+        List<ChartSeries> series,
+        boolean isHorizontal) {
+    Chart(
+            final String name,
+            final String title,
+            final String description,
+            final ChartAxis x,
+            final ChartAxis y,
+            final List<String> categories,
+            final List<ChartSeries> series) {
+        this(name, title, description, x, y, categories, series, false);
+    }
+
+    /**
+     * Returns a new JSON object with {@code name}, {@code title}, {@code caption}, the axes {@code x} and {@code y}, the categories
+     * as {@code names}, {@code horizontal} if true, and the series as {@code lines}.
+     *
+     * <p>Each of a line's {@code marks} is {@code [x, y, min, max, kind, note, row]}, and may be cut short: {@code [x]} is a gap,
+     * and {@code [x, y]} a plain valid value. If all marks belong to one row, the line has the {@code row} instead. The values of y
+     * have five significant digits.
+     */
+    public ObjectNode toJson() {
+        return ChartJson.of(this);
+    }
+
+    /** Returns a horizontal copy of a chart with categories. */
+    Chart horizontal() {
+        return new Chart(name, title, description, x, y, categories, series, true);
+    }
+
     /** Returns whether any point has a value. */
     boolean isDrawable() {
         return points().findAny().isPresent();
@@ -48,7 +88,7 @@ record Chart(
 
     private Chart covering(final List<Double> values) {
         return new Chart(
-                title, description, x, new ChartAxis(y.label(), y.unit(), y.scale(), values), categories, series);
+                name, title, description, x, new ChartAxis(y.label(), y.unit(), y.scale(), values), categories, series, isHorizontal);
     }
 
     private boolean has(final PointKind kind) {

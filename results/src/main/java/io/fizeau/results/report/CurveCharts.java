@@ -45,7 +45,8 @@ final class CurveCharts {
                                         member.row(),
                                         hostFactor(evaluation, member),
                                         member.name(),
-                                        palette.colour(member.name())))
+                                        palette.colour(member.name()))
+                                        .map(line -> line.inRow(evaluation.rowIndex(member.key()))))
                                 .toList()))
                 .toList();
     }
@@ -74,6 +75,7 @@ final class CurveCharts {
     static Chart chart(final String title, final List<ChartSeries> series) {
         final double end = commonEnd(series);
         return new Chart(
+                "percentiles",
                 title.isEmpty() ? "Percentiles." : title + ": percentiles.",
                 DESCRIPTION,
                 new ChartAxis("percentile", AxisUnit.PERCENT, AxisScale.PERCENTILE),

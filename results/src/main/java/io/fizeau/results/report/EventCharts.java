@@ -52,6 +52,7 @@ final class EventCharts {
                         SeriesKind.INTERVALS,
                         List.of(ChartPoint.at(0, Double.NaN), ChartPoint.at(durationNs / NS_PER_MS, Double.NaN)))));
         return new Chart(
+                "events",
                 scenario.fullTitle() + ": " + timeline.quantity() + '.',
                 timeline.description() + " Line: median over forks; band: min to max.",
                 new ChartAxis("time since the " + timeline.event() + " began (ms)", AxisUnit.NUMBER, AxisScale.LINEAR),

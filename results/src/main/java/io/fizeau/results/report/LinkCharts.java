@@ -57,6 +57,7 @@ final class LinkCharts {
                         < 2);
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, members) -> charts.add(new Chart(
+                "goodput",
                 "Goodput vs. loss, " + title + '.',
                 "Payload rate at the receiver. Line: geometric mean over forks; band: min to max."
                         + (modelSeries(members.stream().map(ScenarioMember::row).toList())

@@ -53,9 +53,9 @@ final class LoadCharts {
         final List<Chart> charts = new ArrayList<>();
         groups.forEach((title, pointsBySeries) -> {
             if (pointsBySeries.values().stream().anyMatch(loadPoints -> loadPoints.size() > 1)) {
-                charts.add(latencyChart(title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns, palette));
-                charts.add(latencyChart(title + ": p99 vs. load.", pointsBySeries, LoadPoint::p99Ns, palette));
-                charts.add(latencyChart(title + ": p99.9 vs. load.", pointsBySeries, LoadPoint::p999Ns, palette));
+                charts.add(latencyChart("load-p50", title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns, palette));
+                charts.add(latencyChart("load-p99", title + ": p99 vs. load.", pointsBySeries, LoadPoint::p99Ns, palette));
+                charts.add(latencyChart("load-p99.9", title + ": p99.9 vs. load.", pointsBySeries, LoadPoint::p999Ns, palette));
                 charts.add(throughputChart(title, pointsBySeries, palette));
             }
         });
@@ -114,11 +114,13 @@ final class LoadCharts {
     }
 
     private static Chart latencyChart(
+            final String name,
             final String title,
             final Map<String, List<LoadPoint>> loadPoints,
             final Function<LoadPoint, MetricValue> metric,
             final Palette palette) {
         return new Chart(
+                name,
                 title,
                 DESCRIPTION,
                 offeredAxis(),
@@ -139,6 +141,7 @@ final class LoadCharts {
                 .toList();
         series.add(new ChartSeries("offered rate", Palette.NEUTRAL, SeriesKind.MODEL, idealPoints));
         return new Chart(
+                "achieved-rate",
                 title + ": achieved vs. offered rate.",
                 "Points on the dotted line sustained the offered rate.",
                 offeredAxis(),

@@ -31,6 +31,23 @@ final class PageBuilder {
         body.append("<section id=\"").append(id).append("\">\n").append(HtmlText.element("h2", title));
     }
 
+    /** Adds a section of charts, unless it has none. */
+    void section(final ChartSection section) {
+        if (!section.groups().isEmpty()) {
+            section(section.id(), section.title());
+            paragraph(section.introduction());
+            section.groups().forEach(this::group);
+        }
+    }
+
+    private void group(final ChartGroup group) {
+        switch (group.display()) {
+            case OPEN, PANELS, CHOICE -> group.charts().forEach(this::chart);
+            case COLLAPSED -> details(group.summary(), () -> group.charts().forEach(this::chart));
+            case OMITTED -> {}
+        }
+    }
+
     void subtitle(final String text) {
         body.append(HtmlText.element("h3", text));
     }

@@ -2,19 +2,14 @@ package io.fizeau.results.report;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,8 +19,6 @@ import java.util.regex.Pattern;
  * blocks all requests and all scripts except the two inlined ones. Stateless.
  */
 final class PageTemplate {
-    private static final MathContext CHART_PRECISION = new MathContext(5);
-
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/";
     private static final Pattern PLACEHOLDER = Pattern.compile("@([a-z-]+)@");
 
@@ -88,77 +81,11 @@ final class PageTemplate {
         }
     }
 
-    /**
-     * Serializes charts for the page's script. A point is {@code [x, median, min, max, kind, note]} with an optional
-     * note, {@code [x, y]} for a single valid value, or {@code [x]} for a gap in the line. Characters that could end the script element are escaped.
-     */
+    /** Serializes charts for the page's script. Characters that could end the script element are escaped. */
     private static String json(final List<Chart> charts) {
         final ArrayNode array = JsonNodeFactory.instance.arrayNode();
-        charts.forEach(chart -> array.add(chart(chart)));
+        charts.forEach(chart -> array.add(chart.toJson()));
         // These characters occur only inside JSON strings.
         return array.toString().replace("&", "\\u0026").replace("<", "\\u003c").replace(">", "\\u003e");
-    }
-
-    private static ObjectNode chart(final Chart chart) {
-        final ObjectNode node = JsonNodeFactory.instance.objectNode();
-        node.set("x", axis(chart.x()));
-        node.set("y", axis(chart.y()));
-        if (!chart.categories().isEmpty()) {
-            final ArrayNode names = node.putArray("names");
-            chart.categories().forEach(names::add);
-        }
-        final ArrayNode seriesNode = node.putArray("lines");
-        final Map<String, Integer> seriesCountByColour = new HashMap<>();
-        for (final ChartSeries series : chart.series()) {
-            final ArrayNode pointsNode = seriesNode
-                    .addObject()
-                    .put("name", series.name())
-                    .put("colour", series.colour())
-                    // Series of the same colour get different dash patterns; models are dotted.
-                    .put("style", seriesCountByColour.merge(series.colour() + series.kind(), 1, Integer::sum) - 1)
-                    .put("kind", series.kind().name().toLowerCase(Locale.ROOT))
-                    .putArray("marks");
-            series.points().forEach(point -> addPoint(pointsNode, point));
-        }
-        return node;
-    }
-
-    private static ObjectNode axis(final ChartAxis axis) {
-        final ObjectNode node = JsonNodeFactory.instance
-                .objectNode()
-                .put("label", axis.label())
-                .put("unit", axis.unit().name().toLowerCase(Locale.ROOT))
-                .put("scale", axis.scale().name().toLowerCase(Locale.ROOT));
-        axis.covered().forEach(value -> node.withArray("covered").add(rounded(value)));
-        return node;
-    }
-
-    private static void addPoint(final ArrayNode pointsNode, final ChartPoint point) {
-        final ArrayNode node = pointsNode.addArray().add(withoutExponent(BigDecimal.valueOf(point.x())));
-        if (!Double.isFinite(point.y())) {
-            return;
-        }
-        node.add(rounded(point.y()));
-        if (point.min() == point.max()
-                && point.kind() == PointKind.VALID
-                && point.note().isEmpty()) {
-            return;
-        }
-        node.add(rounded(point.min()))
-                .add(rounded(point.max()))
-                .add(point.kind().code());
-        if (!point.note().isEmpty()) {
-            node.add(point.note());
-        }
-    }
-
-    private static BigDecimal rounded(final double value) {
-        final BigDecimal rounded = new BigDecimal(value).round(CHART_PRECISION);
-        return rounded.signum() == 0 ? BigDecimal.ZERO : rounded.stripTrailingZeros();
-    }
-
-    private static BigDecimal withoutExponent(final BigDecimal value) {
-        final BigDecimal stripped = value.stripTrailingZeros();
-        return stripped.scale() < 0 ? stripped.setScale(0) : stripped;
     }
 }

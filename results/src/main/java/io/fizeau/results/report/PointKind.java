@@ -3,7 +3,7 @@ package io.fizeau.results.report;
 import io.fizeau.results.metric.MetricValue;
 
 /** How far a {@link ChartPoint} can be trusted. */
-enum PointKind {
+public enum PointKind {
     /** A value of an invalid row, drawn as a cross. */
     INVALID(0),
     /** A value without a reservation. */

@@ -24,25 +24,22 @@ final class SequenceSection {
 
     private SequenceSection() {}
 
-    /** Writes the section unless no fork has a sequence. Returns a line for each unreadable file. */
-    static List<String> write(final PageBuilder page, final RunEvaluation evaluation, final Palette palette) {
-        final List<String> problems = new ArrayList<>();
+    /** Returns the section, and adds a line to the problems for each unreadable file. */
+    static ChartSection of(final RunEvaluation evaluation, final Palette palette, final List<String> problems) {
+        final List<ChartGroup> groups = new ArrayList<>();
         int chartCount = 0;
         for (final Scenario scenario : evaluation.scenarios()) {
             final List<Chart> charts = charts(evaluation, scenario, palette, MAX_CHARTS - chartCount, problems);
-            if (!charts.isEmpty() && chartCount == 0) {
-                page.section("recovery", "Recovery from one loss");
-                page.paragraph(
-                        "Each chart shows the median recovery of a row's median fork. Without loss, a response follows its"
-                                + " packet by one round trip. Responses above each other waited for the lost packet, and a retransmission"
-                                + " lifts the packets above the responses.");
-                charts.forEach(page::chart);
-            } else if (!charts.isEmpty()) {
-                page.details(scenario.title(), () -> charts.forEach(page::chart));
-            }
+            groups.add(chartCount == 0 ? ChartGroup.open(charts) : ChartGroup.collapsed(scenario.title(), charts));
             chartCount += charts.size();
         }
-        return problems;
+        return new ChartSection(
+                "recovery",
+                "Recovery from one loss",
+                "Each chart shows the median recovery of a row's median fork. Without loss, a response follows its"
+                        + " packet by one round trip. Responses above each other waited for the lost packet, and a retransmission"
+                        + " lifts the packets above the responses.",
+                groups);
     }
 
     private static List<Chart> charts(
@@ -64,6 +61,7 @@ final class SequenceSection {
             final ForkResult fork = forks.get(forks.size() / 2);
             try {
                 charts.add(new Chart(
+                        "sequence",
                         evaluation.fullName(member.key()) + '.',
                         evaluation
                                 .validity(member)
@@ -73,7 +71,8 @@ final class SequenceSection {
                         new ChartAxis("time since the loss (ms)", AxisUnit.NUMBER, AxisScale.LINEAR),
                         new ChartAxis("payload (bytes)", AxisUnit.NUMBER, AxisScale.LINEAR),
                         List.of(),
-                        series(fork.latencies().sequence(), palette.colour(member.name()))));
+                        series(fork.latencies().sequence(), palette.colour(member.name())).stream()
+.map(line -> line.inRow(evaluation.rowIndex(member.key()))).toList()));
             } catch (final CorruptLogException e) {
                 problems.add("the sequence of fork " + fork.entry().index() + ": " + e.getMessage());
             }

@@ -1,15 +1,21 @@
 package io.fizeau.results.report;
 
 /** The meaning of a chart series, which determines its style. */
-enum SeriesKind {
+public enum SeriesKind {
     /** Measured values, with a band over the forks. */
     MEASURED,
-    /** The prediction of an analytical model. */
+    /** Measured values, as a line with error bars. */
+    ERRORBARS,
+    /** The prediction of an analytical model: a dotted line, or a tick per point in a chart with categories. */
     MODEL,
-    /** Separate measurements, drawn as dots without a line. */
+    /** Separate measurements, drawn as dots without a line, and with error bars if they have a range. */
     POINTS,
     /** Separate events, drawn as rings. */
     EVENTS,
     /** Shaded ranges of x. Points have no value, and alternate between the start and the end of a range. */
-    INTERVALS
+    INTERVALS,
+    /** Bars from 0. Those with equal x are stacked. */
+    BARS,
+    /** A straight line across the chart at the y of each point. */
+    REFERENCE
 }

@@ -56,9 +56,9 @@ final class TimelineSection {
 
     private TimelineSection() {}
 
-    /** Writes the section unless no fork has a timeline. Returns a line for each unreadable file. */
-    static List<String> write(
-            final PageBuilder page, final RunEvaluation evaluation, final List<Row> rows, final Palette palette) {
+    /** Returns the section, and adds a line to the problems for each unreadable file. */
+    static ChartSection of(
+            final RunEvaluation evaluation, final List<Row> rows, final Palette palette, final List<String> problems) {
         final Collection<List<ScenarioMember>> membersBySuite = evaluation.scenarios().stream()
                 .flatMap(scenario -> scenario.members().stream())
                 .filter(member -> rows.contains(member.row())
@@ -66,17 +66,10 @@ final class TimelineSection {
                 .collect(Collectors.groupingBy(
                         member -> evaluation.scenario(member.key()).suite(), LinkedHashMap::new, Collectors.toList()))
                 .values();
-        final List<String> problems = new ArrayList<>();
-        if (membersBySuite.isEmpty()) {
-            return problems;
-        }
-        page.section("timeline", "Latency over time");
-        page.paragraph(
-                "Each chart shows a row's fork with the worst tail, by intended send time. The charts of a suite have the same latency axis.");
-        final int chartsPerSuite = Math.max(1, MAX_CHARTS / membersBySuite.size());
+        final List<ChartGroup> groups = new ArrayList<>();
         for (final List<ScenarioMember> members : membersBySuite) {
             final List<Chart> charts = new ArrayList<>();
-            for (final ScenarioMember member : members.subList(0, Math.min(members.size(), chartsPerSuite))) {
+            for (final ScenarioMember member : members) {
                 final ForkResult fork = worstFork(member, evaluation.leadMetric(evaluation.scenario(member.key())));
                 try {
                     final List<TimelineBin> recorded = fork.latencies().timeline();
@@ -86,21 +79,31 @@ final class TimelineSection {
                                     + (fork.entry().round() + 1) + '.',
                             caveats(evaluation.validity(member), fork, bins),
                             bins,
-                            palette.colour(member.name())));
+                            palette.colour(member.name()),
+                            evaluation.rowIndex(member.key())));
                 } catch (final CorruptLogException e) {
                     problems.add("the timeline of fork " + fork.entry().index() + ": " + e.getMessage());
                 }
             }
-            final List<Chart> scaledCharts = Chart.onOneScale(charts);
-            scaledCharts.stream().limit(OPEN_CHARTS).forEach(page::chart);
-            if (charts.size() > OPEN_CHARTS) {
-                page.details(
-                        NumberFormats.pluralize(charts.size() - OPEN_CHARTS, "more row")
-                                + (members.size() > chartsPerSuite ? "; histograms/*-timeline.csv has all rows" : ""),
-                        () -> scaledCharts.stream().skip(OPEN_CHARTS).forEach(page::chart));
-            }
+            groups.addAll(groups(Chart.onOneScale(charts), Math.max(1, MAX_CHARTS / membersBySuite.size())));
         }
-        return problems;
+        return new ChartSection(
+                "timeline",
+                "Latency over time",
+                "Each chart shows a row's fork with the worst tail, by intended send time. The charts of a suite have the same latency axis.",
+                groups);
+    }
+
+    private static List<ChartGroup> groups(final List<Chart> charts, final int limit) {
+        final int shown = Math.min(charts.size(), limit);
+        final int open = Math.min(shown, OPEN_CHARTS);
+        return List.of(
+                ChartGroup.open(charts.subList(0, open)),
+                ChartGroup.collapsed(
+                        NumberFormats.pluralize(shown - open, "more row")
+                                + (charts.size() > shown ? "; histograms/*-timeline.csv has all rows" : ""),
+                        charts.subList(open, shown)),
+                ChartGroup.of(ChartGroup.Display.OMITTED, charts.subList(shown, charts.size())));
     }
 
     private static List<ForkResult> forksWithTimeline(final ScenarioMember member) {
@@ -154,7 +157,7 @@ final class TimelineSection {
     }
 
     static Chart chart(
-            final String title, final String description, final List<TimelineBin> allBins, final String colour) {
+            final String title, final String description, final List<TimelineBin> allBins, final String colour, final int row) {
         final List<TimelineBin> bins = merged(allBins);
         final long originUs = bins.isEmpty() ? 0 : bins.get(0).startEpochUs();
         final List<ChartSeries> series = new ArrayList<>(List.of(
@@ -183,6 +186,7 @@ final class TimelineSection {
             }
         }
         return new Chart(
+                "timeline",
                 title,
                 Document.joinNonEmpty(
                         " ",
@@ -193,7 +197,7 @@ final class TimelineSection {
                 new ChartAxis("time (s)", AxisUnit.NUMBER, AxisScale.LINEAR),
                 new ChartAxis("latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
-                series);
+                series.stream().map(line -> line.inRow(row)).toList());
     }
 
     /** Returns a point for each bin with messages, and a point without a value where the line must break. */

@@ -113,6 +113,7 @@ final class TrendCharts {
             }
         }
         return new Chart(
+                "trend",
                 title,
                 "Point: the value in the table; band: min to max over forks.",
                 new ChartAxis(axisLabel(parameter), AxisUnit.NUMBER, scale),

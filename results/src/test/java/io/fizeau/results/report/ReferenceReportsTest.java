@@ -67,7 +67,7 @@ class ReferenceReportsTest {
                 .filter(row -> row.successfulForks().stream().allMatch(Slices::isSliced))
                 .toList();
 
-        TimelineSection.write(page, evaluation, rows, palette);
+        page.section(TimelineSection.of(evaluation, rows, palette, new ArrayList<>()));
         final List<Chart> curves = new CurveCharts().charts(evaluation, rows, palette);
 
         assertThat(points(page.charts())).isNotEmpty().allMatch(point -> Double.isFinite(point.y()));
@@ -79,7 +79,7 @@ class ReferenceReportsTest {
         final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(Path.of("reference/variants.zip")));
         final PageBuilder page = new PageBuilder();
 
-        TimelineSection.write(page, evaluation, evaluation.run().rows(), new Palette(List.of(evaluation)));
+        page.section(TimelineSection.of(evaluation, evaluation.run().rows(), new Palette(List.of(evaluation)), new ArrayList<>()));
 
         final List<Double> values = points(page.charts()).stream()
                 .map(ChartPoint::y)
