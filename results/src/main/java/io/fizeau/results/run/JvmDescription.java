@@ -164,7 +164,7 @@ public record JvmDescription(
                 .toList();
     }
 
-    private static String valueOrEmpty(final Map<String, String> jvm, final String name) {
+    static String valueOrEmpty(final Map<String, String> jvm, final String name) {
         final String value = jvm.getOrDefault(name, "").strip();
         return value.startsWith("unavailable") ? "" : value;
     }
