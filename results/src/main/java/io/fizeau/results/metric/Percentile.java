@@ -82,6 +82,14 @@ public record Percentile(String latencyName, String percentileName) implements F
         return percent() >= MergedPercentile.MIN_PERCENT && percent() < 100;
     }
 
+    /** Returns the percentile of all messages at any rank, or JMH's if it wrote no histograms; NaN if there is neither. */
+    double mergedNs(final List<ForkResult> forks) {
+        if (lacksSamples(forks)) {
+            return ForkMetrics.summarize(forks, this::jmhPercentileNs).max();
+        }
+        return Samples.percentile(forks.stream().map(this::samples).toList(), percent());
+    }
+
     private MergedPercentile ofAllMessages(final List<ForkResult> forks) {
         final List<Samples> histograms = forks.stream().map(this::samples).toList();
         if (histograms.stream().allMatch(histogram -> histogram.count() > 0)) {
@@ -197,7 +205,7 @@ public record Percentile(String latencyName, String percentileName) implements F
                 : Double.NaN;
     }
 
-    private boolean isSampledByJmh(final ForkResult fork) {
+    boolean isSampledByJmh(final ForkResult fork) {
         return distributionName().equals(SERVICE)
                 && ForkMetrics.nsPerUnit(fork) > 0
                 && fork.result().orElseThrow().mode().equals("sample");

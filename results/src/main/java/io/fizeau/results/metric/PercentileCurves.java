@@ -5,6 +5,8 @@ import io.fizeau.results.run.HistogramLog;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunFile;
 import io.fizeau.results.run.Samples;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metrics;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -12,20 +14,21 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 
 /**
  * Reads percentile curves from the histogram logs of a run folder, which record every message, or else from JMH's
- * samples. The logs are named {@code histograms/NNN-LATENCY.hlog}, where NNN is the fork index. A fork that has neither
- * logs nor samples has no curve. Stateless.
+ * samples or, without those, from its percentiles. Every point is a percentile of the merged histograms of all forks. The logs are
+ * named {@code histograms/NNN-LATENCY.hlog}, where NNN is the fork index. Stateless.
  */
 public final class PercentileCurves {
     /** The name of the latency that JMH samples: the time per operation. */
     public static final String SAMPLED = "sample";
 
-    /** The percentiles of every curve. */
+    /** The percentiles of every curve from histograms. */
     public static final List<Double> PERCENTILES = DoubleStream.of(
                     0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 99.5, 99.9, 99.95, 99.99, 99.995, 99.999, 99.9995,
                     99.9999, 99.99995, 99.99999, 100)
@@ -49,7 +52,7 @@ public final class PercentileCurves {
         final List<String> problems = new ArrayList<>();
         for (final ForkResult fork : row.successfulForks()) {
             final Map<String, RunFile> logs = new TreeMap<>(fork.latencies().logs());
-            if (logs.isEmpty() && latencyFilter.test(SAMPLED) && fork.samples().count() > 0) {
+            if (logs.isEmpty() && latencyFilter.test(SAMPLED) && new Percentile(Percentile.CLOSED_LOOP, "max").isSampledByJmh(fork)) {
                 forksByLatency
                         .computeIfAbsent(SAMPLED, name -> new ArrayList<>())
                         .add(fork);
@@ -87,8 +90,22 @@ public final class PercentileCurves {
             final String name = percent == 100
                     ? "max"
                     : 'p' + BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString();
-            final RowMetric metric = new RowMetric(Metrics.percentile(name), new Percentile(latencyName, name));
-            points.add(new CurvePoint(percent, MetricValue.of(metric, forks), count - Samples.rank(percent, count)));
+            final Percentile percentile = new Percentile(latencyName, name);
+            final MetricValue table = MetricValue.of(new RowMetric(Metrics.percentile(name), percentile), forks);
+            // From p90 on, the value of a table is already that of all messages.
+            final double valueNs =
+                    percent >= MergedPercentile.MIN_PERCENT && table.isPresent() ? table.value() : percentile.mergedNs(forks);
+            if (Double.isFinite(valueNs)) {
+                final MetricValue latency = new MetricValue(
+                        table.metric().withAggregation(Aggregation.MERGED),
+                        valueNs,
+                        count > 0 ? table.forks() : Summary.of(valueNs),
+                        table.uncertainty(),
+                        table.isLowerBound(),
+                        false);
+                points.add(new CurvePoint(
+                        percent, latency, count > 0 ? OptionalLong.of(count - Samples.rank(percent, count)) : OptionalLong.empty()));
+            }
         }
         return points;
     }

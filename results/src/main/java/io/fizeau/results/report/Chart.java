@@ -56,7 +56,10 @@ public record Chart(
 
     /** Returns whether any point has a value. */
     boolean isDrawable() {
-        return points().findAny().isPresent();
+        return series.stream()
+                .filter(line -> line.kind() != SeriesKind.REFERENCE)
+                .flatMap(line -> line.points().stream())
+                .anyMatch(point -> Double.isFinite(point.y()));
     }
 
     /** Returns the description, and the meaning of the special points that the chart has. */
@@ -65,10 +68,11 @@ public record Chart(
                 " or ",
                 has(PointKind.INVALID) ? "an invalid row" : "",
                 has(PointKind.UNSUSTAINED) ? "a rate that was not sustained" : "");
+        final String uncertain = x.scale() == AxisScale.PERCENTILE ? "Dotted: uncertain." : "A hollow point is an uncertain percentile.";
         return Document.joinNonEmpty(
                 " ",
                 description,
-                has(PointKind.UNCERTAIN) ? "A hollow point is an uncertain percentile." : "",
+                has(PointKind.UNCERTAIN) ? uncertain : "",
                 crosses.isEmpty() ? "" : "A cross marks " + crosses + '.');
     }
 
@@ -88,7 +92,7 @@ public record Chart(
 
     private Chart covering(final List<Double> values) {
         return new Chart(
-                name, title, description, x, new ChartAxis(y.label(), y.unit(), y.scale(), values), categories, series, isHorizontal);
+                name, title, description, x, y.covering(values), categories, series, isHorizontal);
     }
 
     private boolean has(final PointKind kind) {

@@ -40,6 +40,11 @@ public record ChartAxis(String label, AxisUnit unit, AxisScale scale, List<Doubl
         };
     }
 
+    /** Returns a copy that spans the given values. */
+    ChartAxis covering(final List<Double> values) {
+        return new ChartAxis(label, unit, scale, values);
+    }
+
     /** Returns a copy whose label says which values of a metric are better. */
     ChartAxis withDirection(final Metric metric) {
         final String direction =

@@ -26,14 +26,4 @@ public record ChartSeries(String name, String colour, SeriesKind kind, String me
         return new ChartSeries(
                 name, colour, kind, metric, points.stream().map(point -> point.inRow(row)).toList());
     }
-
-    /** Returns a copy without the points beyond a position. */
-    ChartSeries upTo(final double maxX) {
-        return new ChartSeries(
-                name,
-                colour,
-                kind,
-                metric,
-                points.stream().filter(point -> point.x() <= maxX).toList());
-    }
 }

@@ -1,30 +1,42 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.compare.ComparisonDesign;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.Document;
 import io.fizeau.results.metric.CurvePoint;
+import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.RowCurves;
-import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds percentile charts: a row's value at each percentile, and the range of its forks. Not thread-safe. */
 final class CurveCharts {
-    private static final double MEDIAN = 50;
     static final String DESCRIPTION =
-            "Line: all samples from p90 on, and below that the geometric mean over forks; band: min to max over all forks."
-                    + " The chart ends at the highest percentile that the run supports.";
+            "Line: all samples of all forks, up to the maximum; band: min to max over forks.";
+
+    /** A line has the percentiles that tables print, even if they only repeat its maximum. */
+    private static final List<Double> TABLE_PERCENTILES = List.of(50.0, 90.0, 99.0, 99.9, 99.99);
+
+    /** The position of a maximum whose number of samples is unknown: a decade beyond the last percentile of JMH. */
+    private static final double BEYOND_JMH = 99.99999;
+
+    /** Rows that are not compared with each other are split into charts of at most this many lines. */
+    private static final int MAX_LINES = 12;
 
     private final Set<String> problems = new LinkedHashSet<>();
 
@@ -33,47 +45,43 @@ final class CurveCharts {
         return List.copyOf(problems);
     }
 
-    /** Returns one chart per scenario, with those of its rows that are given. */
+    /** Returns the charts of each scenario, with those of its rows that are given. */
     List<Chart> charts(final RunEvaluation evaluation, final List<Row> rows, final Palette palette) {
-        return evaluation.scenarios().stream()
-                .map(scenario -> chart(
-                        scenario.fullTitle(),
-                        scenario.members().stream()
-                                .filter(member -> rows.contains(member.row()))
-                                .flatMap(member -> series(
-                                        evaluation.run(),
-                                        member.row(),
-                                        hostFactor(evaluation, member),
-                                        member.name(),
-                                        palette.colour(member.name()))
-                                        .map(line -> line.inRow(evaluation.rowIndex(member.key()))))
-                                .toList()))
-                .toList();
-    }
-
-    /** Returns the factor by which the table scales a row that left a sequential run before its baseline; otherwise 1. */
-    static double hostFactor(final RunEvaluation evaluation, final ScenarioMember member) {
-        final double factor = evaluation.value(member, Metrics.P50).value()
-                / RowMetrics.value(member.row(), Metrics.P50).value();
-        return evaluation.design() == ComparisonDesign.SEQUENTIAL && Double.isFinite(factor) ? factor : 1;
+        final Set<RowKey> keys = rows.stream().map(Row::key).collect(Collectors.toSet());
+        final List<Chart> charts = new ArrayList<>();
+        for (final Scenario scenario : evaluation.scenarios()) {
+            final boolean isCompared = !scenario.comparedParameter().isEmpty();
+            final List<ChartSeries> lines = new ArrayList<>();
+            for (final ScenarioMember member : scenario.members()) {
+                if (keys.contains(member.key())) {
+                    final String colour = isCompared ? palette.colour(member.name()) : Palette.nth(lines.size());
+                    series(member.row(), evaluation.validity(member).isValid(), member.name(), colour)
+                            .forEach(line -> lines.add(line.inRow(evaluation.rowIndex(member.key()))));
+                }
+            }
+            final int count = isCompared ? 1 : (lines.size() - 1) / MAX_LINES + 1;
+            for (int i = 0; i < count; i++) {
+                charts.add(chart(
+                        Document.joinNonEmpty(", ", scenario.fullTitle(), count > 1 ? "Part " + (i + 1) : ""),
+                        lines.subList(i * lines.size() / count, (i + 1) * lines.size() / count)));
+            }
+        }
+        return charts;
     }
 
     /** Returns the series of a row; empty if it has no curve. */
     Stream<ChartSeries> series(final Run run, final Row row, final String name, final String colour) {
-        return series(run, row, 1, name, colour);
+        return series(row, Validity.of(run, row).isValid(), name, colour);
     }
 
-    private Stream<ChartSeries> series(
-            final Run run, final Row row, final double factor, final String name, final String colour) {
-        final boolean isValid = Validity.of(run, row).isValid();
-        final List<ChartPoint> points = points(row, primaryLatencyName(row), factor, isValid);
+    private Stream<ChartSeries> series(final Row row, final boolean isValid, final String name, final String colour) {
+        final List<ChartPoint> points = points(row, primaryLatencyName(row), isValid);
         return points.isEmpty()
                 ? Stream.empty()
                 : Stream.of(new ChartSeries(name + (isValid ? "" : " (INVALID)"), colour, SeriesKind.MEASURED, points));
     }
 
     static Chart chart(final String title, final List<ChartSeries> series) {
-        final double end = commonEnd(series);
         return new Chart(
                 "percentiles",
                 title.isEmpty() ? "Percentiles." : title + ": percentiles.",
@@ -81,45 +89,35 @@ final class CurveCharts {
                 new ChartAxis("percentile", AxisUnit.PERCENT, AxisScale.PERCENTILE),
                 new ChartAxis("latency", AxisUnit.TIME, AxisScale.LOG),
                 List.of(),
-                series.stream().map(line -> line.upTo(end)).toList());
+                series);
     }
 
     /**
-     * Returns the highest percentile that every line reaches, and that is certain in one of them. The slower row of a closed loop
-     * has fewer samples. If its line ended earlier, the faster row would seem to have the worse tail.
+     * Returns the percentiles that have a sample beyond them, and the maximum. The axis has no place for 100%, so the largest of n
+     * samples is at its plotting position n / (n + 1) (W. Weibull, "A statistical theory of the strength of materials", 1939).
      */
-    private static double commonEnd(final List<ChartSeries> series) {
-        final double reachedByAll = series.stream()
-                .mapToDouble(line -> line.points().get(line.points().size() - 1).x())
-                .min()
-                .orElse(MEDIAN);
-        final double certainInOne = series.stream()
-                .flatMap(line -> line.points().stream())
-                .filter(point -> point.kind() != PointKind.UNCERTAIN)
-                .mapToDouble(ChartPoint::x)
-                .reduce(MEDIAN, Math::max);
-        return Math.min(reachedByAll, certainInOne);
-    }
-
-    /** Returns the percentiles up to the last one that has a sample beyond it; higher ones would only repeat the max. */
-    List<ChartPoint> points(final Row row, final String latencyName, final double factor, final boolean isValid) {
+    List<ChartPoint> points(final Row row, final String latencyName, final boolean isValid) {
         final RowCurves rowCurves =
                 PercentileCurves.read(row, name -> name.equals(latencyName) || name.equals(PercentileCurves.SAMPLED));
         problems.addAll(rowCurves.problems());
-        final List<ChartPoint> points = new ArrayList<>();
-        for (final CurvePoint point :
-                rowCurves.curves().values().stream().findFirst().orElse(List.of())) {
+        final List<CurvePoint> curve = rowCurves.curves().values().stream().findFirst().orElse(List.of());
+        final Map<Double, ChartPoint> points = new TreeMap<>();
+        for (final CurvePoint point : curve) {
             final MetricValue latency = point.latency();
-            final PointKind kind = latency.isUncertain() ? PointKind.UNCERTAIN : PointKind.of(latency, isValid);
-            if (point.percentile() <= MEDIAN || point.tailCount() > 0) {
-                points.add(
-                        latency.isMerged()
-                                ? ChartPoint.of(point.percentile(), latency, kind, point.tailCount() + " beyond")
-                                : ChartPoint.of(point.percentile(), latency, kind, "")
-                                        .times(factor));
+            if (point.percentile() == 100) {
+                // All samples but one are beyond the minimum.
+                final OptionalLong others = curve.get(0).tailCount();
+                final double x = others.isPresent() ? 100 - 100.0 / (others.getAsLong() + 2) : BEYOND_JMH;
+                points.putIfAbsent(x, ChartPoint.of(x, latency, PointKind.UNCERTAIN, "max"));
+            } else if (point.tailCount().orElse(1) > 0 || TABLE_PERCENTILES.contains(point.percentile())) {
+                final PointKind kind = latency.isUncertain() ? PointKind.UNCERTAIN : PointKind.of(latency, isValid);
+                final String note = point.tailCount().isPresent() && point.percentile() >= MergedPercentile.MIN_PERCENT
+                        ? point.tailCount().getAsLong() + " beyond"
+                        : "";
+                points.put(point.percentile(), ChartPoint.of(point.percentile(), latency, kind, note));
             }
         }
-        return points;
+        return List.copyOf(points.values());
     }
 
     /** Returns the name of the distribution whose percentiles the row's table shows. */

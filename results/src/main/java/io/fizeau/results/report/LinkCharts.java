@@ -3,27 +3,23 @@ package io.fizeau.results.report;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.metric.MetricValue;
-import io.fizeau.results.metric.RowMetric;
+import io.fizeau.results.metric.MetricReaders;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.LinkParameter;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
-import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Charts for impaired links: goodput versus loss, with model predictions. Stateless. */
 final class LinkCharts {
-    private static final String MODEL_PREFIX = "model:";
+    private static final double BITS_PER_MBIT = 1e6;
 
     private LinkCharts() {}
 
@@ -43,86 +39,73 @@ final class LinkCharts {
         final Map<String, List<ScenarioMember>> groups = new LinkedHashMap<>();
         for (final Scenario scenario : evaluation.scenarios()) {
             scenario.members().stream()
-                    .filter(member -> lossPercent(member.key()) > 0
+                    .filter(member -> lossPercent(member.key()) >= 0
                             && RowMetrics.find(member.row(), "goodput").isPresent())
                     .forEach(member -> groups.computeIfAbsent(titleWithoutLoss(scenario), title -> new ArrayList<>())
                             .add(member));
         }
-        // One loss rate gives no curve.
-        groups.values()
-                .removeIf(members -> members.stream()
-                                .map(member -> lossPercent(member.key()))
-                                .distinct()
-                                .count()
-                        < 2);
         final List<Chart> charts = new ArrayList<>();
-        groups.forEach((title, members) -> charts.add(new Chart(
-                "goodput",
-                "Goodput vs. loss, " + title + '.',
-                "Payload rate at the receiver. Line: geometric mean over forks; band: min to max."
-                        + (modelSeries(members.stream().map(ScenarioMember::row).toList())
-                                        .isEmpty()
-                                ? ""
-                                : " Dotted: the models' predictions for TCP's parameters on that link."),
-                new ChartAxis("loss", AxisUnit.PERCENT, AxisScale.LOG),
-                new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LOG),
-                List.of(),
-                goodputSeries(evaluation.run(), members, palette))));
+        groups.forEach((title, members) -> {
+            final List<Double> losses = members.stream()
+                    .map(member -> lossPercent(member.key()))
+                    .distinct()
+                    .sorted()
+                    .toList();
+            // One loss rate gives no curve.
+            if (losses.size() > 1) {
+                charts.add(goodputChart(evaluation, title, members, losses, palette));
+            }
+        });
         return charts;
     }
 
-    private static List<ChartSeries> goodputSeries(
-            final Run run, final List<ScenarioMember> members, final Palette palette) {
-        final Map<String, List<Row>> byName = members.stream()
-                .collect(Collectors.groupingBy(
-                        ScenarioMember::name,
-                        LinkedHashMap::new,
-                        Collectors.mapping(ScenarioMember::row, Collectors.toList())));
+    private static Chart goodputChart(
+            final RunEvaluation evaluation,
+            final String title,
+            final List<ScenarioMember> members,
+            final List<Double> losses,
+            final Palette palette) {
+        // A logarithmic axis has no place for the link without loss.
+        final boolean isLog = losses.get(0) > 0;
+        final Map<String, List<ScenarioMember>> byName = members.stream()
+                .sorted(Comparator.comparingDouble(member -> lossPercent(member.key())))
+                .collect(Collectors.groupingBy(ScenarioMember::name, LinkedHashMap::new, Collectors.toList()));
         final List<ChartSeries> series = new ArrayList<>();
-        byName.forEach((name, seriesRows) -> series.add(new ChartSeries(
-                name,
-                palette.colour(name),
-                SeriesKind.MEASURED,
-                seriesRows.stream()
-                        .sorted(Comparator.comparingDouble(row -> lossPercent(row.key())))
-                        .map(row -> ChartPoint.of(
-                                lossPercent(row.key()), RowMetrics.value(row, Metrics.GOODPUT), isValid(run, row), ""))
-                        .toList())));
-        series.addAll(modelSeries(members.stream().map(ScenarioMember::row).toList()));
-        return series;
-    }
-
-    /** Returns one series per model. Its band spans the rows that have the same loss rate but other parameters. */
-    private static List<ChartSeries> modelSeries(final List<Row> rows) {
-        final Map<String, Map<Double, List<Double>>> models = new TreeMap<>();
-        for (final Row row : rows) {
-            for (final RowMetric rowMetric : RowMetrics.of(row)) {
-                if (rowMetric.id().startsWith(MODEL_PREFIX)) {
-                    models.computeIfAbsent(rowMetric.id(), name -> new TreeMap<>())
-                            .computeIfAbsent(lossPercent(row.key()), loss -> new ArrayList<>())
-                            .add(RowMetrics.value(row, rowMetric.metric()).value());
+        final List<ChartSeries> models = new ArrayList<>();
+        byName.forEach((name, rows) -> {
+            final List<ChartPoint> measured = new ArrayList<>();
+            final Map<String, List<ChartPoint>> predicted = new LinkedHashMap<>();
+            for (final ScenarioMember member : rows) {
+                final double loss = lossPercent(member.key());
+                final double x = isLog ? loss : losses.indexOf(loss);
+                measured.add(ChartPoint.of(x, evaluation, member, Metrics.GOODPUT));
+                final String model = MetricReaders.modelName(member.row());
+                if (!model.isEmpty()) {
+                    predicted
+                            .computeIfAbsent(model, key -> new ArrayList<>())
+                            .add(ChartPoint.at(x, evaluation.value(member, Metrics.MODEL_GOODPUT).value())
+                                    .inRow(evaluation.rowIndex(member.key())));
                 }
             }
-        }
-        final List<ChartSeries> series = new ArrayList<>();
-        models.forEach((name, values) -> {
-            final List<ChartPoint> points = new ArrayList<>();
-            values.forEach((loss, predictions) -> points.add(ChartPoint.of(
-                    loss,
-                    MetricValue.of(
-                            Metrics.MODEL_GOODPUT,
-                            predictions.stream()
-                                    .mapToDouble(Double::doubleValue)
-                                    .toArray()),
-                    true,
-                    "")));
-            series.add(new ChartSeries(
-                    "model: " + name.substring(MODEL_PREFIX.length()), Palette.NEUTRAL, SeriesKind.MODEL, points));
+            final String colour = palette.colour(name);
+            series.add(new ChartSeries(name, colour, SeriesKind.MEASURED, measured).withMetric(Metrics.GOODPUT));
+            predicted.forEach((model, points) -> models.add(
+                    new ChartSeries(model + " model of " + name, colour, SeriesKind.MODEL, points).withMetric(Metrics.MODEL_GOODPUT)));
         });
-        return series;
-    }
-
-    private static boolean isValid(final Run run, final Row row) {
-        return Validity.of(run, row).isValid();
+        series.addAll(models);
+        final double linkMbit = LinkParameter.of(members.get(0).key()).bitsPerSecond() / BITS_PER_MBIT;
+        if (linkMbit > 0) {
+            series.add(new ChartSeries(
+                    "link rate", Palette.NEUTRAL, SeriesKind.REFERENCE, List.of(ChartPoint.at(isLog ? losses.get(0) : 0, linkMbit))));
+        }
+        return new Chart(
+                "goodput",
+                Document.joinNonEmpty(", ", "Goodput vs. loss", title) + '.',
+                "Payload rate at the receiver. Line: geometric mean over forks; band: min to max."
+                        + (models.isEmpty() ? "" : " A model predicts its congestion control on that link, and ignores the link rate."),
+                new ChartAxis("packet loss", AxisUnit.PERCENT, isLog ? AxisScale.LOG : AxisScale.NAMES),
+                new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LOG),
+                isLog ? List.of() : losses.stream().map(loss -> Csv.number(loss) + " %").toList(),
+                series);
     }
 }

@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Charts of latency and throughput versus offered rate, from a sweep or an open loop at several rates. Stateless. */
 final class LoadCharts {
@@ -35,13 +37,14 @@ final class LoadCharts {
             MetricValue p999Ns,
             boolean isValid,
             boolean isUnsustained,
-            String note) {
+            String note,
+            int row) {
         ChartPoint toChartPoint(final MetricValue value) {
             return ChartPoint.of(
                     offeredPerSecond,
                     value,
                     isValid && isUnsustained ? PointKind.UNSUSTAINED : PointKind.of(value, isValid),
-                    note);
+                    note).inRow(row);
         }
     }
 
@@ -51,6 +54,11 @@ final class LoadCharts {
         final Map<String, Map<String, List<LoadPoint>>> groups =
                 run.manifest().sweep().isPresent() ? ofSweep(run) : ofOpenLoop(evaluation);
         final List<Chart> charts = new ArrayList<>();
+        if (run.manifest().sweep().isPresent()) {
+            SweepTable.of(run).curves().stream()
+                    .collect(Collectors.groupingBy(SweepCurve::scenario, LinkedHashMap::new, Collectors.toList()))
+                    .forEach((scenario, curves) -> charts.add(maxRateChart(scenario, curves, palette)));
+        }
         groups.forEach((title, pointsBySeries) -> {
             if (pointsBySeries.values().stream().anyMatch(loadPoints -> loadPoints.size() > 1)) {
                 charts.add(latencyChart("load-p50", title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns, palette));
@@ -62,6 +70,32 @@ final class LoadCharts {
         return charts;
     }
 
+    private static Chart maxRateChart(final String scenario, final List<SweepCurve> curves, final Palette palette) {
+        final List<ChartSeries> series = new ArrayList<>();
+        for (final SweepCurve curve : curves) {
+            final double sustained = curve.maxSustainedPerSecond();
+            final double failed = curve.bracket().failedPerSecond();
+            final double rate = sustained > 0 ? sustained : failed;
+            final PointKind kind = !curve.setupValidity().isValid()
+                    ? PointKind.INVALID
+                    : sustained > 0 ? PointKind.VALID : PointKind.UNSUSTAINED;
+            series.add(new ChartSeries(
+                    "",
+                    palette.colour(curve.name()),
+                    SeriesKind.POINTS,
+                    List.of(new ChartPoint(series.size(), rate, rate, failed > rate ? failed : rate, kind, curve.maxRateSummary()))));
+        }
+        return new Chart(
+                        "max-rate",
+                        scenario + ": max sustainable rate.",
+                        "Dot: the highest rate that all forks sustained. The bar extends to the lowest rate at which all failed.",
+                        new ChartAxis("", AxisUnit.NUMBER, AxisScale.NAMES),
+                        new ChartAxis("offered rate", AxisUnit.COUNT, AxisScale.LOG),
+                        curves.stream().map(SweepCurve::name).toList(),
+                        series)
+                .horizontal();
+    }
+
     private static Map<String, Map<String, List<LoadPoint>>> ofSweep(final Run run) {
         final Map<String, Map<String, List<LoadPoint>>> groups = new LinkedHashMap<>();
         for (final SweepCurve curve : SweepTable.of(run).curves()) {
@@ -69,13 +103,17 @@ final class LoadCharts {
                     .put(
                             curve.name(),
                             curve.points().stream()
-                                    .map(point -> toLoadPoint(curve, point))
+                                    .map(point -> toLoadPoint(run, curve, point))
                                     .toList());
         }
         return groups;
     }
 
-    private static LoadPoint toLoadPoint(final SweepCurve curve, final SweepPoint point) {
+    private static LoadPoint toLoadPoint(final Run run, final SweepCurve curve, final SweepPoint point) {
+        final int row = IntStream.range(0, run.rows().size())
+                .filter(i -> run.rows().get(i).key().number("rate") == point.ratePerSecond() && curve.contains(run.rows().get(i)))
+                .findFirst()
+                .orElse(ChartPoint.NO_ROW);
         final boolean isSustained = point.outcome() == RateOutcome.PASS;
         return new LoadPoint(
                 point.ratePerSecond(),
@@ -85,7 +123,8 @@ final class LoadCharts {
                 point.p999Ns(),
                 point.validity().isValid() && curve.setupValidity().isValid(),
                 !isSustained,
-                isSustained ? "" : "sustained in " + point.sustainedCount() + " of " + point.forkCount());
+                isSustained ? "" : "sustained in " + point.sustainedCount() + " of " + point.forkCount(),
+                row);
     }
 
     private static Map<String, Map<String, List<LoadPoint>>> ofOpenLoop(final RunEvaluation evaluation) {
@@ -106,7 +145,8 @@ final class LoadCharts {
                                     evaluation.value(member, Metrics.P999),
                                     evaluation.validity(member).isValid(),
                                     false,
-                                    ""));
+                                    "",
+                                    evaluation.rowIndex(member.key())));
                 }
             }
         }
@@ -159,10 +199,12 @@ final class LoadCharts {
             final Function<LoadPoint, MetricValue> metric,
             final Palette palette) {
         return loadPoints.entrySet().stream()
+                .filter(line -> !line.getValue().isEmpty())
                 .map(line -> new ChartSeries(
                         line.getKey(),
                         palette.colour(line.getKey()),
                         SeriesKind.MEASURED,
+                        metric.apply(line.getValue().get(0)).metric().id(),
                         line.getValue().stream()
                                 .map(load -> load.toChartPoint(metric.apply(load)))
                                 .toList()))

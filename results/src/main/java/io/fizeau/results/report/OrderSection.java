@@ -92,7 +92,7 @@ final class OrderSection {
                 .forEach(member -> colours.put(member.name(), palette.colour(member.name())));
         page.rawHtml("<p class=\"keys\">");
         colours.forEach((name, colour) ->
-                page.rawHtml("<span><i style=\"background:" + colour + "\"></i>" + HtmlText.escape(name) + "</span> "));
+                page.rawHtml("<span><i data-colour=\"" + colour + "\"></i>" + HtmlText.escape(name) + "</span> "));
         page.rawHtml("</p>\n");
     }
 

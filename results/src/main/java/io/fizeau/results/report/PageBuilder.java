@@ -42,10 +42,37 @@ final class PageBuilder {
 
     private void group(final ChartGroup group) {
         switch (group.display()) {
-            case OPEN, PANELS, CHOICE -> group.charts().forEach(this::chart);
+            case OPEN -> group.charts().forEach(this::chart);
+            case PANELS -> horizontal(group.charts().get(0).title(), group.charts());
+            case CHOICE -> choice(group.charts());
             case COLLAPSED -> details(group.summary(), () -> group.charts().forEach(this::chart));
             case OMITTED -> {}
         }
+    }
+
+    /** Adds charts of which a control shows one. */
+    private void choice(final List<Chart> choices) {
+        if (choices.size() == 1) {
+            chart(choices.get(0));
+            return;
+        }
+        body.append("<div class=\"choice\"><label>metric <select autocomplete=\"off\">");
+        choices.forEach(chart -> body.append(HtmlText.element("option", chart.y().label())));
+        body.append("</select></label>\n");
+        for (int i = 0; i < choices.size(); i++) {
+            body.append(i == 0 ? "<div>" : "<div hidden>");
+            chart(choices.get(i));
+            body.append("</div>\n");
+        }
+        body.append("</div>\n");
+    }
+
+    /** Adds both layouts of horizontal charts; the style sheet shows the one that fits. */
+    private void horizontal(final String title, final List<Chart> panels) {
+        body.append("<div class=\"horizontal\">")
+                .append(new HorizontalSvg(false).add(title, panels).element("class=\"beside\""))
+                .append(new HorizontalSvg(true).add(title, panels).element("class=\"above\""))
+                .append("</div>\n");
     }
 
     void subtitle(final String text) {
@@ -174,7 +201,12 @@ final class PageBuilder {
 
     private void openTable(final List<GridColumn> columns) {
         // A table wider than the screen scrolls horizontally; tabindex enables keyboard scrolling.
-        body.append("<div class=\"wide\" tabindex=\"0\"><table>\n<thead><tr>");
+        body.append("<div class=\"wide\" tabindex=\"0\"><table");
+        // On a phone, a last column of text, such as the verdicts, moves below the numbers.
+        if (columns.size() > 2 && columns.get(columns.size() - 1).isLeftAligned()) {
+            body.append(" class=\"folded\" style=\"--columns:").append(columns.size() - 1).append('"');
+        }
+        body.append(">\n<thead><tr>");
         columns.forEach(column -> cell("th scope=\"col\"", "th", column.isLeftAligned(), column.heading()));
         body.append("</tr></thead>\n<tbody>\n");
     }
@@ -206,15 +238,22 @@ final class PageBuilder {
         body.append(html);
     }
 
-    /** Adds placeholders for a chart and its data table, which the script fills in. Does nothing for an empty chart. */
+    /** Adds a horizontal chart, or placeholders that the script fills with a chart and its table. Skips an empty chart. */
     void chart(final Chart chart) {
         if (!chart.isDrawable()) {
             return;
         }
-        body.append("<figure data-chart=\"").append(charts.size()).append("\"><figcaption>");
+        body.append(chart.isHorizontal() ? "<figure>" : "<figure data-chart=\"" + charts.size() + "\">");
+        body.append("<figcaption>");
         body.append(HtmlText.element("strong", chart.title()));
         body.append(chart.caption().isEmpty() ? "" : ' ' + HtmlText.escape(chart.caption()));
-        body.append("</figcaption><div class=\"plot\" tabindex=\"0\" role=\"group\" aria-label=\"")
+        body.append("</figcaption>");
+        if (chart.isHorizontal()) {
+            horizontal("", List.of(chart));
+            body.append("</figure>\n");
+            return;
+        }
+        body.append("<div class=\"plot\" tabindex=\"0\" role=\"group\" aria-label=\"")
                 .append(HtmlText.escape(
                         "Chart: " + chart.title() + ". The arrow keys show the values; a table follows."))
                 .append("\"></div><div class=\"legend\"></div>");

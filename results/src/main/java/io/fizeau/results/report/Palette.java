@@ -74,6 +74,11 @@ final class Palette {
         }
     }
 
+    /** Returns the colour of the line with an index, in a chart whose lines are not rows. */
+    static String nth(final int index) {
+        return FREE_COLOURS.get(index % FREE_COLOURS.size());
+    }
+
     /** Returns the colour of a row's name, as {@code #rrggbb}. */
     String colour(final String name) {
         if (!colours.containsKey(name)) {

@@ -19,6 +19,8 @@ import java.util.Optional;
  * plot of the ratios to the baseline. The order and the outcomes are those of the table. Stateless.
  */
 final class RatioCharts {
+    static final String INTRODUCTION = "A dot is the value in the table, and a small ring is a fork.";
+
     private RatioCharts() {}
 
     /** Returns both charts of a scenario's lead metric, or only the values if no row has a ratio. */
@@ -54,7 +56,7 @@ final class RatioCharts {
         charts.add(new Chart(
                         "values",
                         scenario.fullTitle(),
-                        "Dot: the value in the table; rings: the forks.",
+                        INTRODUCTION,
                         rows,
                         ChartAxis.of(metric, AxisScale.fitting(values)).withDirection(metric),
                         names,

@@ -1,6 +1,7 @@
 package io.fizeau.results.report;
 
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.table.RunTable;
@@ -77,12 +78,16 @@ public final class RunReport {
 
     /** Returns the summary plot as a standalone SVG document, or an empty string if the run compares nothing. */
     public static String summarySvg(final RunEvaluation evaluation) {
-        return evaluation.run().manifest().sweep().isPresent()
-                ? ""
-                : RatioPlot.svg(
-                        new RunTable(evaluation),
-                        evaluation.scenarios(),
-                        new Palette(List.of(evaluation)),
-                        "color=\"#1b1f24\" style=\"background:#ffffff\"");
+        final HorizontalSvg svg = new HorizontalSvg(false);
+        final Palette palette = new Palette(List.of(evaluation));
+        for (final Scenario scenario : evaluation.scenarios()) {
+            if (evaluation.run().manifest().sweep().isEmpty() && !scenario.comparedParameter().isEmpty()) {
+                final List<Chart> charts = RatioCharts.of(evaluation, scenario, palette).charts();
+                if (!charts.isEmpty()) {
+                    svg.add(scenario.fullTitle(), charts);
+                }
+            }
+        }
+        return svg.element("color=\"#1b1f24\" style=\"background:#ffffff\"");
     }
 }

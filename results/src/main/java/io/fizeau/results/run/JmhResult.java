@@ -33,6 +33,9 @@ public record JmhResult(
         Map<String, String> conditions,
         Map<String, String> iterationSettings) {
 
+    /** The row parameter with the thread count of a file without a manifest; absent for one thread. */
+    public static final String THREADS = "jmh.threads";
+
     static final String MODE = "jmh.mode";
     static final String JDK = "jmh.jdk";
     static final String VM = "jmh.vm";
@@ -64,7 +67,7 @@ public record JmhResult(
     RowKey key(final Set<String> varyingConditions) {
         final Map<String, String> allParams = new HashMap<>(params);
         if (threads != 1) {
-            allParams.put("jmh.threads", String.valueOf(threads));
+            allParams.put(THREADS, String.valueOf(threads));
         }
         varyingConditions.forEach(name -> allParams.put(name, conditions.getOrDefault(name, "")));
         return new RowKey(benchmark, allParams);

@@ -236,7 +236,7 @@ final class RunRecords {
                 finiteOrNull(latency.value()),
                 finiteOrNull(latency.forks().min()),
                 finiteOrNull(latency.forks().max()),
-                point.tailCount(),
+                point.tailCount().isPresent() ? point.tailCount().getAsLong() : null,
                 isValid,
                 latency.isUncertain());
     }

@@ -2,6 +2,7 @@ package io.fizeau.results.table;
 
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -79,6 +80,17 @@ public record SweepCurve(
                 .mapToDouble(SweepPoint::ratePerSecond)
                 .max()
                 .orElse(0);
+    }
+
+    /** Returns {@link #maxSustainedPerSecond} as text, with "at least" unless the search found the limit, or "not found". */
+    public String maxRateSummary() {
+        final SweepBracket bracket = bracket();
+        final double maxPerSecond = maxSustainedPerSecond();
+        final boolean isLimitFound = bracket.state().equals("FOUND")
+                && bracket.sustainedPerSecond() == maxPerSecond
+                && !bracket.isGeneratorLimited()
+                && !partsDisagree();
+        return maxPerSecond > 0 ? (isLimitFound ? "" : "at least ") + NumberFormats.rate(maxPerSecond) + "/s" : "not found";
     }
 
     /** Returns whether longer forks have decided a rate. */

@@ -73,23 +73,12 @@ final class SweepDocument {
                 .map(curve -> new LabeledText(
                         Document.SUMMARY_LABEL,
                         Document.joinNonEmpty(", ", curve.name(), curve.scenario()) + ": max rate "
-                                + (curve.maxSustainedPerSecond() > 0
-                                        ? (isLimitFound(curve) ? "" : "at least ")
-                                                + NumberFormats.rate(curve.maxSustainedPerSecond()) + "/s"
-                                        : "not found")
+                                + curve.maxRateSummary()
                                 + curve.diagnosis(run)
                                         .map(diagnosis -> ", limited by "
                                                 + diagnosis.bottleneck().label())
                                         .orElse("")
                                 + (curve.setupValidity().isValid() ? "." : " (INVALID).")));
-    }
-
-    private static boolean isLimitFound(final SweepCurve curve) {
-        final SweepBracket bracket = curve.bracket();
-        return bracket.state().equals("FOUND")
-                && bracket.sustainedPerSecond() == curve.maxSustainedPerSecond()
-                && !bracket.isGeneratorLimited()
-                && !curve.partsDisagree();
     }
 
     /** Returns the latency per size class at each curve's max sustained rate. */

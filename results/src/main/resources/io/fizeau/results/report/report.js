@@ -1,14 +1,17 @@
 'use strict';
 // Renders each chart of the JSON in #data into the figure whose data-chart attribute has its index. uPlot sees only
 // linear scales: this script transforms the values of logarithmic axes, and inverts the transform for labels.
+// Horizontal charts are already in the page, as SVG.
 (() => {
-  const DASHES = [[], [7, 4], [2, 3], [10, 3, 2, 3], [14, 5], [4, 2]];
+  const DASHES = [[], [7, 4], [10, 3, 2, 3], [14, 5], [4, 2]];
+  const DOTS = [2, 3];
   const LIGHT = {'--background': '#fff', '--panel': '#fff', '--text': '#000', '--muted': '#444', '--border': '#ccc'};
   const [INVALID, VALID, UNCERTAIN, UNSUSTAINED] = [0, 1, 2, 3]; // PointKind
   const charts = JSON.parse(document.getElementById('data').textContent);
   // [x, y] abbreviates a single valid value.
   charts.forEach(chart => chart.lines.forEach(line => line.marks.forEach(mark => mark.length === 2 && mark.push(mark[1], mark[1], VALID))));
-  const dashOf = line => ({measured: DASHES[line.style % DASHES.length], model: [3, 4]})[line.kind] || [];
+  const dashOf = line => ['measured', 'errorbars'].includes(line.kind) ? DASHES[line.style % DASHES.length]
+    : line.kind === 'model' ? [3, 4] : [];
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const plots = [];
   let printing = false;
@@ -27,13 +30,17 @@
     time: v => v === 0 ? '0 ns' : formatScaled(v, [[1e9, ' s', 1e9], [1e6, ' ms', 1e6], [1e3, ' us', 1e3], [1, ' ns', 1]]),
     count: v => v === 0 ? '0' : formatScaled(v, [[1e9, 'G', 1e9], [1e6, 'M', 1e6], [1e4, 'k', 1e3], [1, '', 1]]),
     percent: v => String(Number(v.toPrecision(9))) + ' %',
+    bytes: v => v === 0 ? '0 B' : formatScaled(v, [[1e9, ' GB', 1e9], [1e6, ' MB', 1e6], [1e4, ' kB', 1e3], [1, ' B', 1]]),
     mbit: formatNumber,
+    ratio: formatNumber,
     // A size of 1024 B is not 1020. The inverse of a log scale has rounding errors.
     number: v => Math.abs(v - Math.round(v)) < 1e-6 ? String(Math.round(v)) : formatNumber(v),
   };
+  // The tick of a measured x value is exact. Those of y are round, and must fit the margin.
+  const yTickUnit = (unit, ticks) => unit === 'number' && ticks.some(v => Math.abs(v) >= 1e5) ? 'count' : unit;
   const formatTick = (unit, v) => FORMAT[unit](v).replace(/(\.\d*?)0+(?=\D|$)/, '$1').replace(/\.(?=\D|$)/, '');
-  // Axis label suffixes. Times and percentages have their unit on each tick instead.
-  const UNITS = {time: '', count: '1/s', mbit: 'Mbit/s', percent: '', number: ''};
+  // Axis label suffixes. Other quantities have their unit on each tick instead.
+  const UNITS = {count: '1/s', mbit: 'Mbit/s'};
 
   const SCALES = {
     linear: {to: v => v, from: v => v},
@@ -48,8 +55,14 @@
     if (scale === 'percentile') {
       const ticks = [0, Math.log10(2)];
       for (let decade = 1; decade <= max; decade++) ticks.push(decade);
-      // On a narrow chart, omit the 0 % label, which would overlap 50 %.
-      return ticks.filter(v => v <= max && (v > 0 || u.bbox.width / devicePixelRatio * Math.log10(2) / max > 40));
+      // On a narrow chart, omit the labels that would overlap, from p99 outwards.
+      const pxPerDecade = u.bbox.width / devicePixelRatio / max;
+      const fits = (a, b) => Math.abs(a - b) * pxPerDecade > 26 + 3.5 * (a + b);
+      const kept = ticks.filter(v => v === 2);
+      for (const v of [...ticks.filter(v => v > 2), ...ticks.filter(v => v < 2).reverse()]) {
+        if (v <= max && kept.every(other => fits(v, other))) kept.push(v);
+      }
+      return kept.sort((a, b) => a - b);
     }
     if (scale === 'names') {
       const step = Math.max(1, Math.ceil(names.length / Math.max(1, maxTicks)));
@@ -92,15 +105,23 @@
   const contrastColour = (hex, alpha = 1) => {
     const isDark = dark.matches && !printing;
     const background = isDark ? 0.016 : 0.91;
-    let colour = rgb(hex);
+    // Black would become the grey of the models.
+    let colour = rgb(isDark && hex === '#000000' ? '#e6e6e3' : hex);
     const contrast = () => {
       const l = luminance(colour);
       return (Math.max(l, background) + 0.05) / (Math.min(l, background) + 0.05);
     };
-    for (let i = 0; i < 20 && contrast() < (isDark ? 3.5 : 1.8); i++) {
+    for (let i = 0; i < 20 && contrast() < (isDark ? 4 : 1.8); i++) {
       colour = colour.map(c => isDark ? c + (255 - c) * 0.12 : c * 0.94);
     }
     return `rgba(${colour.map(Math.round)},${alpha})`;
+  };
+
+  const painted = [];
+  const paint = (element, property, hex) => {
+    const apply = () => { element.style[property] = contrastColour(hex); };
+    painted.push(apply);
+    apply();
   };
 
   const appendTable = (parent, rows) => {
@@ -132,7 +153,7 @@
     const x = SCALES[chart.x.scale];
     const y = SCALES[chart.y.scale];
     const isPlottable = v => chart.y.scale !== 'log' || v > 0;
-    const xValues = [...new Set(chart.lines.flatMap(line => line.marks.map(mark => mark[0])))]
+    const xValues = [...new Set(chart.lines.filter(line => line.kind !== 'reference').flatMap(line => line.marks.map(mark => mark[0])))]
       .filter(v => chart.x.scale !== 'log' || v > 0).sort((a, b) => a - b);
     const positions = xValues.map(x.to);
     const index = new Map(xValues.map((v, i) => [v, i]));
@@ -140,13 +161,13 @@
     const marksByLine = chart.lines.map(line => {
       const marks = new Array(xValues.length).fill(undefined);
       line.marks.forEach(mark => {
-        if (index.has(mark[0])) marks[index.get(mark[0])] = mark.length > 1 && isPlottable(mark[1]) ? mark : null;
+        if (line.kind !== 'reference' && index.has(mark[0])) marks[index.get(mark[0])] = mark.length > 1 && isPlottable(mark[1]) ? mark : null;
       });
       return marks;
     });
     const column = (marks, i) => marks.map(mark => mark ? (isPlottable(mark[i]) ? y.to(mark[i]) : null) : mark);
 
-    const formatX = i => chart.names ? chart.names[xValues[i]] : FORMAT[chart.x.unit](xValues[i]);
+    const formatX = i => chart.names ? chart.names[Math.round(xValues[i])] : FORMAT[chart.x.unit](xValues[i]);
     const formatMark = mark => {
       if (!mark) return '';
       const text = FORMAT[chart.y.unit];
@@ -168,21 +189,28 @@
       const dash = dashOf(line);
       const indices = kind => marksByLine[n].map((mark, i) => mark && mark[4] === kind ? i : -1).filter(i => i >= 0);
       const stroke = () => contrastColour(line.colour);
-      const isMeasured = line.kind === 'measured';
+      const isLine = ['measured', 'errorbars'].includes(line.kind);
       const isDense = line.marks.length > 30;
-      const hasPoints = chart.x.scale !== 'percentile' && isMeasured;
-      data.push(column(marksByLine[n], 1), column(marksByLine[n], 3), column(marksByLine[n], 2));
+      const isCurve = chart.x.scale === 'percentile';
+      const width = isLine && !isDense ? 2 : 1.5;
+      // A percentile curve is dotted from its first uncertain mark on, and has no band there.
+      const dottedFrom = isCurve ? Math.min(...indices(UNCERTAIN)) : Infinity;
+      const solid = marksByLine[n].map((mark, i) => i <= dottedFrom ? mark : undefined);
+      data.push(column(solid, 1), column(solid, 3), column(solid, 2));
+      const dots = {show: true, size: isDense ? 3 : 6, fill: stroke, filter: () => indices(VALID)};
       series.push(line.kind === 'events' ? {
         stroke, paths: () => null, points: {show: true, size: 9, width: 1.5, fill: 'transparent'},
       } : line.kind === 'points' ? {
-        stroke, paths: () => null, points: {show: true, size: 5, fill: stroke},
-      } : {
-        stroke, dash, width: isMeasured && !isDense ? 2 : 1.5,
-        points: {show: hasPoints, size: isDense ? 3 : 6, fill: stroke, filter: () => hasPoints ? indices(VALID) : null},
-      });
+        stroke, paths: () => null, points: {...dots, size: 5},
+      } : isLine || (line.kind === 'model' && !chart.names) ? {
+        stroke, dash, width, points: isLine && !isCurve ? dots : {show: false},
+      } : {stroke, paths: () => null, points: {show: false}});
       for (let i = 0; i < 2; i++) series.push({stroke: 'transparent', width: 0, points: {show: false}});
-      if (isMeasured) bands.push({series: [first + 1, first + 2], fill: () => contrastColour(line.colour, 0.16)});
-      if (indices(UNCERTAIN).length > 0) {
+      if (line.kind === 'measured') bands.push({series: [first + 1, first + 2], fill: () => contrastColour(line.colour, 0.16)});
+      if (dottedFrom < Infinity) {
+        data.push(column(marksByLine[n].map((mark, i) => i >= dottedFrom ? mark : undefined), 1));
+        series.push({stroke, width, dash: DOTS.map(length => length * devicePixelRatio), points: {show: false}});
+      } else if (indices(UNCERTAIN).length > 0) {
         data.push(column(marksByLine[n], 1));
         series.push({
           stroke, paths: () => null,
@@ -216,12 +244,17 @@
     const cursorLabel = document.createElement('div');
     cursorLabel.className = 'at';
     cursorLabel.setAttribute('aria-live', 'polite');
-    const values = [];
+    // Lines with equal names share a legend entry.
+    const entries = [...new Set(chart.lines.map(line => line.name))].filter(name => name).map(name => ({
+      name, output: document.createElement('output'), lines: chart.lines.flatMap((line, n) => line.name === name ? [n] : []),
+    }));
     const updateLegend = u => {
       const i = u.cursor.idx;
       const hasCursor = i !== null && i !== undefined && u.cursor.left >= 0;
       cursorLabel.textContent = !hasCursor ? '' : (chart.names ? '' : chart.x.label + ' ') + formatX(i);
-      values.forEach((output, n) => { output.textContent = hasCursor ? formatMark(marksByLine[n][i]) : ''; });
+      entries.forEach(({output, lines}) => {
+        output.textContent = hasCursor ? lines.map(n => formatMark(marksByLine[n][i])).filter(text => text).join('; ') : '';
+      });
     };
     const shadeIntervals = u => chart.lines.forEach((line, n) => {
       if (line.kind !== 'intervals' || !u.series[seriesRanges[n][0]].show) return;
@@ -233,13 +266,59 @@
       }
       u.ctx.restore();
     });
-    const covered = (chart.y.covered || []).map(y.to);
+    // Returns the bars of the visible lines as [line, x, bottom, top].
+    const stackedBars = isShown => {
+      const tops = new Map();
+      return chart.lines.flatMap((line, n) => line.kind !== 'bars' || !isShown(n) ? [] : line.marks.filter(mark => mark.length > 1).map(mark => {
+        const bottom = tops.get(mark[0]) || 0;
+        tops.set(mark[0], bottom + mark[1]);
+        return [line, mark[0], bottom, bottom + mark[1]];
+      }));
+    };
+    // Draws the kinds that uPlot lacks: bars, error bars, the ticks of a model, and reference lines.
+    const drawShapes = u => {
+      const {ctx, bbox} = u;
+      const px = devicePixelRatio;
+      const isShown = n => u.series[seriesRanges[n][0]].show;
+      const left = v => u.valToPos(x.to(v), 'x', true);
+      const top = v => isPlottable(v) ? u.valToPos(y.to(v), 'y', true) : bbox.top + bbox.height;
+      const halfWidth = 0.4 * Math.min(bbox.width / 3, ...xValues.slice(1).map((v, i) => left(v) - left(xValues[i])));
+      ctx.save();
+      ctx.beginPath();
+      ctx.rect(bbox.left, bbox.top, bbox.width, bbox.height);
+      ctx.clip();
+      ctx.setLineDash([]);
+      stackedBars(isShown).forEach(([line, at, from, to]) => {
+        ctx.fillStyle = contrastColour(line.colour);
+        ctx.fillRect(left(at) - halfWidth, top(to), 2 * halfWidth, top(from) - top(to));
+      });
+      chart.lines.forEach((line, n) => {
+        const path = isShown(n) && line.marks.filter(mark => mark.length > 1).map(([at, value, min, max]) => {
+          if (line.kind === 'reference') return `M${bbox.left} ${top(value)}h${bbox.width}`;
+          if (line.kind === 'model' && chart.names) return `M${left(at) - 12 * px} ${top(value)}h${24 * px}`;
+          if (!['errorbars', 'points'].includes(line.kind) || !(min < max)) return '';
+          return `M${left(at)} ${top(min)}V${top(max)}` + [min, max].map(v => `M${left(at) - 3 * px} ${top(v)}h${6 * px}`).join('');
+        }).join('');
+        if (!path) return;
+        ctx.strokeStyle = contrastColour(line.colour);
+        ctx.lineWidth = (line.kind === 'model' ? 2.5 : 1.5) * px;
+        ctx.stroke(new Path2D(path));
+      });
+      ctx.restore();
+    };
+    const covered = [
+      ...chart.y.covered || [],
+      ...chart.lines.filter(line => line.kind === 'reference').flatMap(line => line.marks.map(mark => mark[1])),
+      ...stackedBars(() => true).flatMap(bar => bar.slice(2)),
+    ].filter(isPlottable).map(y.to);
+    const xRange = (min, max) => chart.x.scale === 'percentile' ? [0, max + 0.1]
+      : chart.names && chart.lines.some(line => line.kind !== 'measured') ? [-0.5, chart.names.length - 0.5] : pad(min, max, 0.04);
     const u = new uPlot({
       ...plotSize(),
       legend: {show: false},
       cursor: {drag: {x: false, y: false}, points: {show: false}},
       scales: {
-        x: {time: false, range: (_, min, max) => chart.x.scale === 'percentile' ? [0, max + 0.1] : pad(min, max, 0.04)},
+        x: {time: false, range: (_, min, max) => xRange(min, max)},
         y: {range: (_, min, max) => min === null ? [0, 1] : pad(Math.min(min, ...covered), Math.max(max, ...covered), 0.05)},
       },
       axes: [
@@ -251,15 +330,17 @@
         axis(chart.y, {
           size: 62, labelSize: 20,
           splits: splits(chart.y.scale, []),
-          values: (_, ticks) => ticks.map(v => formatTick(chart.y.unit, y.from(v))),
+          values: (_, ticks) => ticks.map(v => formatTick(yTickUnit(chart.y.unit, ticks.map(y.from)), y.from(v))),
         }),
       ],
       series, bands,
-      hooks: {setCursor: [updateLegend], drawAxes: [shadeIntervals]},
+      hooks: {setCursor: [updateLegend], drawAxes: [shadeIntervals, drawShapes]},
     }, data, plot);
 
     legend.append(cursorLabel);
-    chart.lines.forEach((line, n) => {
+    entries.forEach(entry => {
+      const line = chart.lines[entry.lines[0]];
+      const isTick = line.kind === 'model' && chart.names;
       const button = document.createElement('button');
       button.type = 'button';
       button.setAttribute('aria-pressed', 'true');
@@ -269,22 +350,22 @@
       swatch.setAttribute('aria-hidden', 'true');
       const path = document.createElementNS('http://www.w3.org/2000/svg', 'path');
       path.setAttribute('d', line.kind === 'events' ? 'M11 5a4 4 0 1 0 8 0a4 4 0 1 0-8 0'
-        : line.kind === 'points' ? 'M14 5a1 1 0 1 0 2 0a1 1 0 1 0-2 0' : 'M0 5H30');
+        : line.kind === 'points' ? 'M14 5a1 1 0 1 0 2 0a1 1 0 1 0-2 0' : isTick ? 'M9 5H21' : 'M0 5H30');
       path.setAttribute('fill', 'none');
-      path.setAttribute('stroke-width', {measured: 2.5, intervals: 10}[line.kind] || 1.5);
+      path.setAttribute('stroke-width', {measured: 2.5, errorbars: 2.5, intervals: 10, bars: 10}[line.kind] || (isTick ? 2.5 : 1.5));
       path.setAttribute('stroke-opacity', line.kind === 'intervals' ? 0.3 : 1);
-      path.setAttribute('stroke-dasharray', dashOf(line).join(' '));
+      path.setAttribute('stroke-dasharray', isTick ? '' : dashOf(line).join(' '));
+      paint(path, 'stroke', line.colour);
       swatch.append(path);
       const name = document.createElement('span');
       name.textContent = line.name;
-      values.push(document.createElement('output'));
-      button.append(swatch, name, values[n]);
+      button.append(swatch, name, entry.output);
       button.addEventListener('click', () => {
         const show = button.getAttribute('aria-pressed') !== 'true';
         button.setAttribute('aria-pressed', String(show));
-        u.batch(() => {
+        u.batch(() => entry.lines.forEach(n => {
           for (let i = seriesRanges[n][0]; i < seriesRanges[n][1]; i++) u.setSeries(i, {show});
-        });
+        }));
       });
       legend.append(button);
     });
@@ -298,16 +379,12 @@
     });
     plot.addEventListener('blur', () => u.setCursor({left: -10, top: -10}));
 
-    const recolour = () => {
-      legend.querySelectorAll('path').forEach((path, n) => path.setAttribute('stroke', contrastColour(chart.lines[n].colour)));
-    };
     const fit = () => {
       const size = plotSize();
       if (size.width > 0 && size.width !== u.width) u.setSize(size);
     };
-    recolour();
     new ResizeObserver(() => printing || fit()).observe(plot);
-    plots.push({u, chart, positions, own: seriesRanges, redraw: () => { fit(); recolour(); u.redraw(false); }});
+    plots.push({u, chart, positions, own: seriesRanges, redraw: () => { fit(); u.redraw(false); }});
   };
 
   document.querySelectorAll('.rounds').forEach(order => {
@@ -317,7 +394,7 @@
       const square = document.createElement('i');
       square.setAttribute('role', 'img');
       square.title = index + ': ' + rows[row][0];
-      square.style.background = rows[row][1];
+      paint(square, 'background', rows[row][1]);
       square.textContent = failed;
       if (failed) square.className = 'failed';
       round.append(square);
@@ -329,8 +406,23 @@
     for (let frame = event.target.closest('div'); frame !== graph; frame = frame.parentElement) frame.classList.add('zoomed');
   }));
 
-  const redrawAll = () => plots.forEach(plot => plot.redraw());
-  document.querySelectorAll('figure[data-chart]').forEach(figure => draw(figure, charts[figure.dataset.chart]));
+  document.querySelectorAll('.keys i').forEach(key => paint(key, 'background', key.dataset.colour));
+  document.querySelectorAll('.horizontal [stroke^="#"]').forEach(path => paint(path, 'stroke', path.getAttribute('stroke')));
+
+  // The chart of a metric is drawn when it is first chosen.
+  const drawVisible = parent => parent.querySelectorAll('figure[data-chart]').forEach(figure => {
+    if (!figure.closest('[hidden]') && !figure.querySelector('canvas')) draw(figure, charts[figure.dataset.chart]);
+  });
+  document.querySelectorAll('.choice').forEach(choice => choice.addEventListener('change', event => {
+    choice.querySelectorAll(':scope > div').forEach((option, i) => { option.hidden = i !== event.target.selectedIndex; });
+    drawVisible(choice);
+  }));
+
+  const redrawAll = () => {
+    painted.forEach(apply => apply());
+    plots.forEach(plot => plot.redraw());
+  };
+  drawVisible(document);
   dark.addEventListener('change', redrawAll);
   addEventListener('beforeprint', () => { printing = true; redrawAll(); });
   addEventListener('afterprint', () => { printing = false; redrawAll(); });

@@ -41,7 +41,7 @@ class PercentileCurvesTest {
         assertThat(value(curve, 99)).isCloseTo(1_980, within(1.0));
         assertThat(value(curve, 100)).isCloseTo(2_000, within(1.0));
         assertThat(curve)
-                .extracting(CurvePoint::tailCount)
+                .extracting(point -> point.tailCount().orElseThrow())
                 .contains(1_000L, 200L, 20L, 10L)
                 .endsWith(0L);
     }

@@ -26,7 +26,7 @@ class CurveChartsTest {
                 .isNotEmpty()
                 .allSatisfy(row -> {
                     final MetricValue table = RowMetrics.value(row, Metrics.P99);
-                    assertThat(new CurveCharts().points(row, "response", 1, true))
+                    assertThat(new CurveCharts().points(row, "response", true))
                             .filteredOn(point -> point.x() == 99 && point.kind() == PointKind.VALID)
                             .hasSize(table.isUncertain() ? 0 : 1)
                             .allSatisfy(point -> assertThat(point.y()).isCloseTo(table.value(), withinPercentage(0.2)));

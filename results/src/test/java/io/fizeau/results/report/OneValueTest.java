@@ -77,7 +77,6 @@ class OneValueTest {
                         .points(
                                 row,
                                 OpenLoopMetrics.isOpenLoop(row) ? "response" : "service",
-                                CurveCharts.hostFactor(evaluation, member),
                                 true)
                         .stream()
                         .filter(point -> point.x() == 50 && table.isPresent())

@@ -39,7 +39,7 @@ class RunReportTest {
                 .closed(1, "tcp-nio", "32", "[[9000, 120], [90000000, 30]]")
                 .write());
 
-        final List<ChartPoint> marks = new CurveCharts().points(run.rows().get(0), "service", 1, true);
+        final List<ChartPoint> marks = new CurveCharts().points(run.rows().get(0), "service", true);
 
         assertThat(marks)
                 .filteredOn(mark -> mark.kind() == PointKind.VALID)
