@@ -22,17 +22,16 @@ final class HorizontalSvg {
     private static final int SINGLE_PANEL_WIDTH = 480;
     private static final int NARROW_WIDTH = 340;
 
-    /** The approximate width of a character, for the layout. */
-    private static final double CHARACTER_WIDTH = 7.2;
+    /** The widths of small and of bold text, relative to that of plain text. */
+    private static final double SMALL_SCALE = 11.0 / 13;
 
-    private static final double SMALL_CHARACTER_WIDTH = 6.2;
-    private static final double BOLD_CHARACTER_WIDTH = 8.2;
+    private static final double BOLD_SCALE = 1.14;
 
-    /** Longer names and notes are wrapped. */
-    private static final int MAX_CHARACTERS = 56;
+    /** Wider names and notes are wrapped. */
+    private static final int MAX_TEXT_WIDTH = 420;
 
     /** Aligns the panels of consecutive charts whose notes are values. */
-    private static final int MIN_NOTE_CHARACTERS = 10;
+    private static final int MIN_NOTE_WIDTH = 72;
 
     /** A chart with more categories also has tick labels at its top. */
     private static final int MANY_CATEGORIES = 15;
@@ -58,10 +57,10 @@ final class HorizontalSvg {
     /** Adds charts with the same categories below the previous ones. The title may be empty. */
     HorizontalSvg add(final String title, final List<Chart> charts) {
         y += y > 0 ? MARGIN : 0;
-        for (final String line : wrap(title, isNarrow ? (int) (NARROW_WIDTH / BOLD_CHARACTER_WIDTH) : 2 * MAX_CHARACTERS)) {
+        for (final String line : wrap(title, (isNarrow ? NARROW_WIDTH : 2 * MAX_TEXT_WIDTH) / BOLD_SCALE)) {
             y += LINE_HEIGHT;
             text(0, y, " font-weight=\"bold\"", line);
-            width = Math.max(width, BOLD_CHARACTER_WIDTH * line.length());
+            width = Math.max(width, BOLD_SCALE * widthOf(line));
         }
         final List<String> names = charts.get(0).categories();
         final List<Panel> panels = panels(charts);
@@ -75,8 +74,7 @@ final class HorizontalSvg {
             strips.add(isNarrow ? drawTextsAbove(panels, i) : drawTextsBeside(panels, i));
         }
         for (final Panel panel : panels) {
-            final int top = strips.get(0).top();
-            drawGrid(panel, isNarrow ? strips : List.of(new Strip(top, y - top)));
+            drawGrid(panel, strips);
             drawMarks(panel, strips);
         }
         drawTickLabels(panels);
@@ -92,8 +90,7 @@ final class HorizontalSvg {
     String element(final String attributes) {
         return body.isEmpty()
                 ? ""
-                : format(
-                        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"%d 0 %2$.0f %3$d\" width=\"%2$.0f\" font-size=\"13\""
+                : String.format(Locale.ROOT, "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"%d 0 %2$.0f %3$d\" width=\"%2$.0f\" font-size=\"13\""
                                 + " font-family=\"sans-serif\" fill=\"currentColor\" %4$s>\n%5$s</svg>\n",
                         -MARGIN / 2,
                         width + MARGIN,
@@ -113,16 +110,15 @@ final class HorizontalSvg {
             panels.add(new Panel(chart, SvgAxis.of(chart, left, panelWidth), notes));
             width = Math.max(width, left + panelWidth);
             left += panelWidth + MARGIN;
-            left += isNarrow ? 0 : columnWidth(notes.stream().flatMap(each -> each.values().stream()), MIN_NOTE_CHARACTERS);
+            left += isNarrow ? 0 : columnWidth(notes.stream().flatMap(each -> each.values().stream()), MIN_NOTE_WIDTH);
         }
         return panels;
     }
 
-    private static int columnWidth(final Stream<String> texts, final int minCharacters) {
-        final int length = texts.flatMap(text -> wrap(text, MAX_CHARACTERS).stream())
-                .mapToInt(String::length)
-                .reduce(minCharacters, Math::max);
-        return (int) (CHARACTER_WIDTH * length) + MARGIN;
+    private static int columnWidth(final Stream<String> texts, final int minWidth) {
+        return MARGIN + (int) texts.flatMap(text -> wrap(text, MAX_TEXT_WIDTH).stream())
+                .mapToDouble(HorizontalSvg::widthOf)
+                .reduce(minWidth, Math::max);
     }
 
     /** Returns an entry for each x that has a mark, with the notes of its marks. */
@@ -148,10 +144,10 @@ final class HorizontalSvg {
     }
 
     private Strip drawTextsBeside(final List<Panel> panels, final int category) {
-        final List<String> name = wrap(panels.get(0).chart().categories().get(category), MAX_CHARACTERS);
+        final List<String> name = wrap(panels.get(0).chart().categories().get(category), MAX_TEXT_WIDTH);
         final List<List<String>> notes = panels.stream()
                 .map(panel -> panel.notes().get(category).values().stream()
-                        .flatMap(note -> wrap(note, MAX_CHARACTERS).stream())
+                        .flatMap(note -> wrap(note, MAX_TEXT_WIDTH).stream())
                         .toList())
                 .toList();
         final int lines = notes.stream().mapToInt(List::size).reduce(Math.max(name.size(), markRows(panels, category)), Math::max);
@@ -178,7 +174,7 @@ final class HorizontalSvg {
                 .filter(note -> !note.isEmpty())
                 .collect(Collectors.joining(", "));
         final String text = Document.joinNonEmpty(": ", panels.get(0).chart().categories().get(category), notes);
-        for (final String line : wrap(text, (int) (NARROW_WIDTH / CHARACTER_WIDTH))) {
+        for (final String line : wrap(text, NARROW_WIDTH)) {
             y += LINE_HEIGHT;
             label(0, y, line);
         }
@@ -192,8 +188,7 @@ final class HorizontalSvg {
         for (final Panel panel : panels) {
             final SvgAxis axis = panel.axis();
             int baseline = top + 4;
-            final int characters = (int) ((axis.rightPx() - axis.leftPx()) / SMALL_CHARACTER_WIDTH);
-            for (final String line : wrap(panel.chart().y().label(), characters)) {
+            for (final String line : wrap(panel.chart().y().label(), (axis.rightPx() - axis.leftPx() + MARGIN / 2.0) / SMALL_SCALE)) {
                 baseline += MARGIN;
                 text((axis.leftPx() + axis.rightPx()) / 2.0, baseline, SMALL, line);
             }
@@ -208,7 +203,7 @@ final class HorizontalSvg {
             double freeX = axis.leftPx() - MARGIN / 2.0;
             for (final double tick : axis.ticks()) {
                 final String label = panel.chart().y().unit().tickLabel(tick);
-                final double halfWidth = SMALL_CHARACTER_WIDTH * label.length() / 2;
+                final double halfWidth = SMALL_SCALE * widthOf(label) / 2;
                 final double x = Math.min(
                         Math.max(axis.x(tick), axis.leftPx() - 4 + halfWidth), axis.rightPx() + 4 - halfWidth);
                 if (x - halfWidth >= freeX) {
@@ -219,18 +214,19 @@ final class HorizontalSvg {
         }
     }
 
+    /** Each category has its own background, which leads the eye from its name to its marks. */
     private void drawGrid(final Panel panel, final List<Strip> strips) {
         final SvgAxis axis = panel.axis();
         final StringBuilder background = new StringBuilder();
         final int widthPx = axis.rightPx() - axis.leftPx();
         strips.forEach(strip ->
-                background.append(format("M%d %dh%dv%dh%dz", axis.leftPx(), strip.top(), widthPx, strip.height(), -widthPx)));
-        body.append(format("<path d=\"%s\" opacity=\"0.05\"/>\n", background));
+                background.append(String.format(Locale.ROOT, "M%d %dh%dv%dh%dz", axis.leftPx(), strip.top() + 1, widthPx, strip.height() - 2, -widthPx)));
+        body.append(String.format(Locale.ROOT, "<path d=\"%s\" opacity=\"0.06\"/>\n", background));
         final StringBuilder grid = new StringBuilder();
         for (final double tick : axis.ticks()) {
             grid.append(rule(axis.x(tick), strips));
         }
-        body.append(format("<path d=\"%s\" stroke=\"currentColor\" opacity=\"0.2\"/>\n", grid));
+        body.append(String.format(Locale.ROOT, "<path d=\"%s\" stroke=\"currentColor\" opacity=\"0.2\"/>\n", grid));
         for (final ChartSeries series : panel.chart().series()) {
             if (series.kind() == SeriesKind.REFERENCE) {
                 series.points().forEach(point -> path(series, rule(axis.x(point.y()), strips), stroke(series.kind())));
@@ -238,8 +234,9 @@ final class HorizontalSvg {
         }
     }
 
-    private static String rule(final double x, final List<Strip> strips) {
-        return strips.stream()
+    private String rule(final double x, final List<Strip> strips) {
+        final int top = strips.get(0).top();
+        return (isNarrow ? strips.stream() : Stream.of(new Strip(top, y - top)))
                 .map(strip -> "M" + Math.round(x) + ' ' + strip.top() + 'v' + strip.height())
                 .collect(Collectors.joining());
     }
@@ -268,21 +265,21 @@ final class HorizontalSvg {
                 final long x = Math.round(axis.x(base + point.y()));
                 final boolean isCrossed = point.kind() == PointKind.INVALID || point.kind() == PointKind.UNSUSTAINED;
                 if (series.kind() == SeriesKind.BARS) {
-                    marks.append(format("M%.0f %dH%d", axis.x(base), centre, x));
+                    marks.append(String.format(Locale.ROOT, "M%.0f %dH%d", axis.x(base), centre, x));
                     if (isCrossed) {
-                        body.append(format("<path d=\"M%d %d%s\" stroke=\"currentColor\"/>\n", x, centre, "m-8-8l16 16m0-16l-16 16"));
+                        body.append(String.format(Locale.ROOT, "<path d=\"M%d %dm-8-8l16 16m0-16l-16 16\" stroke=\"currentColor\"/>\n", x, centre));
                     }
                     continue;
                 }
                 if (isCrossed) {
-                    lines.append(format("M%d %dm-4-4l8 8m0-8l-8 8", x, centre));
+                    lines.append(String.format(Locale.ROOT, "M%d %dm-4-4l8 8m0-8l-8 8", x, centre));
                 } else if (point.kind() == PointKind.UNCERTAIN) {
-                    lines.append(format("M%d %dm-5 0a5 5 0 1 0 0-.1", x, centre));
+                    lines.append(String.format(Locale.ROOT, "M%d %dm-5 0a5 5 0 1 0 0-.1", x, centre));
                 } else {
                     marks.append(mark(series.kind(), x, centre));
                 }
                 if (point.min() < point.max()) {
-                    lines.append(format("M%.0f %dm0-3v6m0-3H%.0fm0-3v6", axis.x(point.min()), centre, axis.x(point.max())));
+                    lines.append(String.format(Locale.ROOT, "M%.0f %dm0-3v6m0-3H%.0fm0-3v6", axis.x(point.min()), centre, axis.x(point.max())));
                 }
             }
             path(series, lines.toString(), "stroke-width=\"1.5\"");
@@ -318,7 +315,7 @@ final class HorizontalSvg {
         final double right = width;
         double x = right;
         for (final ChartSeries series : entries.values()) {
-            final double entryWidth = 2 * MARGIN + CHARACTER_WIDTH * series.name().length();
+            final double entryWidth = 2 * MARGIN + widthOf(series.name());
             if (x + entryWidth > right) {
                 x = 0;
                 y += ROW_HEIGHT;
@@ -331,28 +328,36 @@ final class HorizontalSvg {
 
     private void path(final ChartSeries series, final String data, final String attributes) {
         if (!data.isEmpty()) {
-            body.append(format("<path d=\"%s\" fill=\"none\" stroke=\"%s\" %s/>\n", data, series.colour(), attributes));
+            body.append(String.format(Locale.ROOT, "<path d=\"%s\" fill=\"none\" stroke=\"%s\" %s/>\n", data, series.colour(), attributes));
         }
     }
 
     private void label(final double x, final int baseline, final String text) {
-        width = Math.max(width, x + CHARACTER_WIDTH * text.length());
+        width = Math.max(width, x + widthOf(text));
         text(x, baseline, "", text);
     }
 
     private void text(final double x, final int baseline, final String attributes, final String text) {
-        body.append(format("<text x=\"%.0f\" y=\"%d\"%s>%s</text>\n", x, baseline, attributes, HtmlText.escape(text)));
+        body.append(String.format(Locale.ROOT, "<text x=\"%.0f\" y=\"%d\"%s>%s</text>\n", x, baseline, attributes, HtmlText.escape(text)));
     }
 
     /** Breaks a text at spaces, or within a word that is longer than a line. */
-    private static List<String> wrap(final String text, final int characters) {
+    private static List<String> wrap(final String text, final double maxWidth) {
         final List<String> lines = new ArrayList<>();
         int start = 0;
-        while (text.length() - start > characters) {
-            final int space = text.substring(start, start + characters + 1).lastIndexOf(' ');
-            final int end = space > 0 ? start + space : text.offsetByCodePoints(start + characters + 1, -1);
-            lines.add(text.substring(start, end));
-            start = space > 0 ? end + 1 : end;
+        int end = 0;
+        double lineWidth = 0;
+        while (end < text.length()) {
+            lineWidth += widthOf(text.codePointAt(end));
+            if (lineWidth <= maxWidth) {
+                end = text.offsetByCodePoints(end, 1);
+                continue;
+            }
+            final int space = text.substring(start, end + 1).lastIndexOf(' ');
+            lines.add(text.substring(start, space > 0 ? start + space : end));
+            start = space > 0 ? start + space + 1 : end;
+            end = start;
+            lineWidth = 0;
         }
         if (start < text.length()) {
             lines.add(text.substring(start));
@@ -360,7 +365,24 @@ final class HorizontalSvg {
         return lines;
     }
 
-    private static String format(final String template, final Object... values) {
-        return String.format(Locale.ROOT, template, values);
+    private static double widthOf(final String text) {
+        return text.codePoints().mapToDouble(HorizontalSvg::widthOf).sum();
+    }
+
+    /** Estimates the width of a character in pixels, for DejaVu Sans, which is among the widest default fonts. */
+    private static double widthOf(final int character) {
+        if (character > '~' || "mwMW%@".indexOf(character) >= 0) {
+            return 12.7;
+        }
+        if ("=<>~+#&".indexOf(character) >= 0) {
+            return 10.9;
+        }
+        if (" .,:;'/|!ijlIJ".indexOf(character) >= 0) {
+            return 4.1;
+        }
+        if ("frt()[]-".indexOf(character) >= 0) {
+            return 5.2;
+        }
+        return Character.isUpperCase(character) ? 9.6 : 8.2;
     }
 }

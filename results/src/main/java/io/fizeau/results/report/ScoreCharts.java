@@ -82,7 +82,7 @@ final class ScoreCharts {
     }
 
     private ChartSection section() {
-        final int maxMetrics = Math.max(2, MAX_POINTS / Math.max(1, members.size()));
+        final int maxMetrics = maxMetrics();
         final List<ChartGroup> groups = new ArrayList<>();
         boolean omitsMetrics = false;
         for (final RowSet rows : rowSets()) {
@@ -99,6 +99,17 @@ final class ScoreCharts {
                         ? "The page offers " + NumberFormats.pluralize(maxMetrics, "metric") + " per chart. The export has all."
                         : "",
                 groups);
+    }
+
+    /** Returns how many metrics of each row fit the page: at least two. */
+    private int maxMetrics() {
+        int count = 0;
+        long pointCount = 0;
+        while (pointCount <= MAX_POINTS && count < MAX_POINTS) {
+            final int index = count++;
+            pointCount += metrics.values().stream().filter(ofRow -> ofRow.size() > index).count();
+        }
+        return Math.max(2, count - 1);
     }
 
     /** Returns the primary metrics, the allocation, and then the other secondary results. */
@@ -189,12 +200,11 @@ final class ScoreCharts {
     private String title(final List<ScenarioMember> rows, final List<String> fixed) {
         final ScenarioMember first = rows.get(0);
         final String benchmark = benchmarkName(first);
-        final boolean isOneClass = group(rows, row -> className(row.key().benchmark())).size() == 1;
         return Document.joinNonEmpty(
                 ", ",
-                !differing(rows).contains(BENCHMARK) ? benchmark : isOneClass ? className(benchmark) : "",
+                !differing(rows).contains(BENCHMARK) ? benchmark : isOneClass(rows) ? className(benchmark) : "",
                 name(first, fixed.stream().filter(name -> !name.equals(BENCHMARK)).toList()),
-                "mode " + first.row().mode());
+                first.row().mode().isEmpty() ? "" : "mode " + first.row().mode());
     }
 
     private List<Chart> charts(final RowSet rows) {
@@ -217,9 +227,11 @@ final class ScoreCharts {
         final ChartAxis x = new ChartAxis(rows.parameter().map(JarRows::declaredName).orElse(""), AxisUnit.NUMBER, xScale(positions));
         final List<String> categories = new ArrayList<>();
         final Map<List<String>, List<ChartPoint>> lines = new LinkedHashMap<>();
+        final boolean omitsClass = rows.named().contains(BENCHMARK) && isOneClass(rows.members());
         final List<String> colourKeys = rows.members().stream().map(member -> colourKey(rows, member)).distinct().toList();
         for (final ScenarioMember member : measured) {
-            final String name = rows.named().isEmpty() ? benchmarkName(member) : name(member, rows.named(), rows.members());
+            final String fullName = rows.named().isEmpty() ? benchmarkName(member) : name(member, rows.named());
+            final String name = fullName.substring(omitsClass ? benchmarkName(member).lastIndexOf('.') + 1 : 0);
             final String colour = rows.named().contains(Variant.PARAMETER) && (rows.parameter().isEmpty() || colourKeys.size() == 1)
                     ? palette.colour(member.name())
                     : Palette.nth(colourKeys.indexOf(colourKey(rows, member)));
@@ -242,20 +254,24 @@ final class ScoreCharts {
         if (x.scale() == AxisScale.NAMES) {
             positions.forEach(position -> categories.add(Csv.number(position)));
         }
+        final ChartAxis y = yAxis(metric, series);
         return new Chart(
                 "score",
                 rows.title() + ": " + metric.label() + (x.label().isEmpty() ? "" : " vs. " + x.label()) + '.',
                 hasJmhErrors ? "Error bars: JMH's error (99.9% confidence) around the value." : "Error bars: min to max over forks.",
                 x,
-                yAxis(metric, series),
+                rows.parameter().isPresent() ? y : y.withDirection(metric),
                 categories,
                 series,
                 rows.parameter().isEmpty());
     }
 
-    /** Lines that differ only in their variant have one colour. In a horizontal chart, the rows of a benchmark have one. */
+    /** Lines that differ only in their variant have one colour. In a horizontal chart, colours group the rows by benchmark. */
     private String colourKey(final RowSet rows, final ScenarioMember member) {
-        return rows.parameter().isPresent() ? name(member, withoutVariant(rows.named())) : member.key().benchmark();
+        if (rows.parameter().isPresent()) {
+            return name(member, withoutVariant(rows.named()));
+        }
+        return rows.named().size() > 1 ? member.key().benchmark() : "";
     }
 
     private ChartPoint point(final double x, final ScenarioMember member, final Metric metric, final boolean hasJmhErrors) {
@@ -284,8 +300,8 @@ final class ScoreCharts {
                 .filter(Double::isFinite)
                 .summaryStatistics();
         return range.getMin() > 0 && range.getMax() >= MIN_LOG_RANGE * range.getMin()
-                ? ChartAxis.of(metric, AxisScale.LOG).withDirection(metric)
-                : ChartAxis.of(metric, AxisScale.LINEAR).withDirection(metric).covering(List.of(0.0));
+                ? ChartAxis.of(metric, AxisScale.LOG)
+                : ChartAxis.of(metric, AxisScale.LINEAR).covering(List.of(0.0));
     }
 
     /** Returns the benchmark, the parameters and the variant, as far as they differ between the rows. */
@@ -312,15 +328,6 @@ final class ScoreCharts {
         return member.key().params().getOrDefault(name, name.equals(JmhResult.THREADS) ? "1" : "");
     }
 
-    /** Returns the name of a row among others, without the class if they share it. */
-    private String name(final ScenarioMember member, final List<String> names, final List<ScenarioMember> others) {
-        final String name = name(member, names);
-        final String benchmark = member.key().benchmark();
-        final boolean omitsClass = names.contains(BENCHMARK)
-                && others.stream().allMatch(other -> className(other.key().benchmark()).equals(className(benchmark)));
-        return omitsClass ? name.substring(benchmarkName(member).lastIndexOf('.') + 1) : name;
-    }
-
     private String name(final ScenarioMember member, final List<String> names) {
         return names.stream()
                 .filter(name -> !value(member, name).isEmpty())
@@ -332,6 +339,10 @@ final class ScoreCharts {
 
     private String benchmarkName(final ScenarioMember member) {
         return benchmarkNames.getOrDefault(member.key().benchmark(), member.key().simpleName());
+    }
+
+    private static boolean isOneClass(final List<ScenarioMember> rows) {
+        return group(rows, row -> className(row.key().benchmark())).size() == 1;
     }
 
     private static String className(final String benchmark) {

@@ -175,8 +175,9 @@
         + (mark[5] ? ', ' + mark[5] : '') + (mark[4] === INVALID ? ', INVALID' : '');
     };
     figure.querySelector('details').addEventListener('toggle', event => {
+      const cell = (line, n, i) => formatMark(line.kind === 'reference' ? line.marks[0] : marksByLine[n][i]);
       const rows = [[chart.x.label, ...chart.lines.map(line => line.name)],
-        ...xValues.map((_, i) => [formatX(i), ...marksByLine.map(marks => formatMark(marks[i]))])];
+        ...xValues.map((_, i) => [formatX(i), ...chart.lines.map((line, n) => cell(line, n, i))])];
       appendTable(event.target, rows);
     }, {once: true});
 
@@ -315,6 +316,8 @@
       : chart.names && chart.lines.some(line => line.kind !== 'measured') ? [-0.5, chart.names.length - 0.5] : pad(min, max, 0.04);
     const u = new uPlot({
       ...plotSize(),
+      // The right margin holds half of the last tick label.
+      padding: [null, 34, null, null],
       legend: {show: false},
       cursor: {drag: {x: false, y: false}, points: {show: false}},
       scales: {
@@ -426,5 +429,5 @@
   dark.addEventListener('change', redrawAll);
   addEventListener('beforeprint', () => { printing = true; redrawAll(); });
   addEventListener('afterprint', () => { printing = false; redrawAll(); });
-  window.fizeau = {plots};
+  window.fizeau = {plots, contrastColour};
 })();

@@ -7,24 +7,21 @@ import io.fizeau.results.StoredRuns;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.Csv;
 import io.fizeau.results.metric.MetricValue;
-import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
-import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.table.ProvisionalText;
 import io.fizeau.results.table.SweepCurve;
 import io.fizeau.results.table.SweepPoint;
 import io.fizeau.results.table.SweepTable;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,35 +53,37 @@ class OneValueTest {
                                 .text());
     }
 
-    @Test
-    void shouldPlotTheP50OfTheTableInEveryPercentileChart() throws IOException {
+    @ParameterizedTest
+    @MethodSource("io.fizeau.results.StoredRuns#all")
+    void shouldPlotTheValuesOfTheTables(Path path) {
+        RunEvaluation evaluation = RunEvaluation.of(RunReader.read(path));
         int checkedCount = 0;
-        for (Path path : StoredRuns.all()) {
-            RunEvaluation evaluation = RunEvaluation.of(RunReader.read(path));
-            for (Scenario scenario : evaluation.scenarios()) {
-                for (ScenarioMember member : scenario.members()) {
-                    checkedCount += checkP50(evaluation, member);
+        for (Chart chart : RunCharts.of(evaluation)) {
+            for (ChartSeries series : chart.series()) {
+                for (ChartPoint point : series.points()) {
+                    Optional<MetricValue> table = tableValue(evaluation, chart, series, point);
+                    table.ifPresent(value -> assertThat(point.y())
+                            .as("%s %s, %s", chart.title(), series.name(), point)
+                            .isCloseTo(value.value() * ChartAxis.factor(value.metric()), withinPercentage(1e-6)));
+                    checkedCount += table.isPresent() ? 1 : 0;
                 }
             }
         }
-        assertThat(checkedCount).isGreaterThan(50);
+        assertThat(checkedCount).isPositive();
     }
 
-    private static int checkP50(RunEvaluation evaluation, ScenarioMember member) {
-        Row row = member.row();
-        MetricValue table = evaluation.value(member, Metrics.P50);
-        List<ChartPoint> medians = new CurveCharts()
-                        .points(
-                                row,
-                                OpenLoopMetrics.isOpenLoop(row) ? "response" : "service",
-                                true)
-                        .stream()
-                        .filter(point -> point.x() == 50 && table.isPresent())
-                        .toList();
-        medians.forEach(point -> assertThat(point.y())
-                .as("%s in %s", row.key(), evaluation.run().name())
-                .isCloseTo(table.value(), withinPercentage(0.2)));
-        return medians.size();
+    /** A percentile curve has the values of the tables from p90 on. */
+    private static Optional<MetricValue> tableValue(RunEvaluation evaluation, Chart chart, ChartSeries series, ChartPoint point) {
+        String id = series.metric();
+        if (chart.x().scale() == AxisScale.PERCENTILE && point.x() >= 90) {
+            id = point.note().startsWith("max") ? "max" : "p" + Csv.number(point.x());
+        }
+        if (id.isEmpty() || point.row() == ChartPoint.NO_ROW) {
+            return Optional.empty();
+        }
+        Row row = evaluation.run().rows().get(point.row());
+        return RowMetrics.find(row, id)
+                .map(metric -> evaluation.value(evaluation.scenario(row.key()).member(row.key()), metric.metric()));
     }
 
     @Test

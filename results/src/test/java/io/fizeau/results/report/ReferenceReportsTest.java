@@ -1,6 +1,7 @@
 package io.fizeau.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.compare.RunEvaluation;
@@ -10,7 +11,8 @@ import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.table.SweepCurve;
+import io.fizeau.results.table.SweepTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,22 +46,25 @@ class ReferenceReportsTest {
         }
         final int start = html.indexOf("<section id=\"ratios\"");
         final String charts = html.substring(start, html.indexOf("</section>", start));
-        final List<SuiteDescriptor> suites =
-                evaluation.scenarios().stream().map(Scenario::suite).distinct().toList();
-        assertThat(charts.split("<svg", -1)).hasSize(suites.size() + 1);
+        assertThat(RunCharts.of(evaluation))
+                .filteredOn(chart -> chart.name().equals("values"))
+                .extracting(Chart::title)
+                .containsExactlyElementsOf(evaluation.scenarios().stream().map(Scenario::fullTitle).toList());
+        // Long outcomes are wrapped.
+        final String text = charts.replaceAll("</text>\n<text[^>]*>", " ");
         evaluation
                 .scenarios()
                 .forEach(scenario -> scenario.members().stream()
                         .flatMap(member -> evaluation.comparison(member, evaluation.leadMetric(scenario)).stream())
                         .filter(comparison -> comparison.verdict().isTested())
-                        .forEach(comparison -> assertThat(charts)
+                        .forEach(comparison -> assertThat(text)
                                 .containsSubsequence(
                                         HtmlText.escape(comparison.value().text()),
                                         HtmlText.escape(comparison.outcomeText()))));
     }
 
     @Test
-    void shouldDrawSlicedForksWithoutGapsAndOnlyUpToP99() {
+    void shouldDrawSlicedForksWithoutGapsAndAsUncertainBeyondP99() {
         final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(Path.of("reference/overview.zip")));
         final PageBuilder page = new PageBuilder();
         final Palette palette = new Palette(List.of(evaluation));
@@ -71,7 +76,7 @@ class ReferenceReportsTest {
         final List<Chart> curves = new CurveCharts().charts(evaluation, rows, palette);
 
         assertThat(points(page.charts())).isNotEmpty().allMatch(point -> Double.isFinite(point.y()));
-        assertThat(points(curves).stream().mapToDouble(ChartPoint::x).max()).hasValue(99);
+        assertThat(points(curves).stream().filter(point -> point.kind() == PointKind.VALID).mapToDouble(ChartPoint::x).max()).hasValue(99);
     }
 
     @Test
@@ -90,6 +95,37 @@ class ReferenceReportsTest {
                 .allSatisfy(chart -> assertThat(chart.y().covered())
                         .containsExactly(Collections.min(values), Collections.max(values)));
         assertThat(page.body()).doesNotContain("more row");
+    }
+
+    @Test
+    void shouldPlotTheLinkWithoutLossItsRateAndOnlyTheModelThatApplies() {
+        final Chart goodput = chart("reference/links.zip", "goodput");
+
+        assertThat(goodput.categories()).containsExactly("0 %", "1 %", "5 %");
+        assertThat(goodput.series())
+                .extracting(ChartSeries::kind, line -> line.points().size())
+                .containsExactly(
+                        tuple(SeriesKind.MEASURED, 3), tuple(SeriesKind.MEASURED, 3), tuple(SeriesKind.MODEL, 2), tuple(SeriesKind.REFERENCE, 1));
+        assertThat(goodput.series().get(2).name()).startsWith("cubic model of tcp-nio");
+        assertThat(goodput.series().get(3).points().get(0).y()).isEqualTo(100);
+    }
+
+    @Test
+    void shouldPlotTheBracketsOfASweep() {
+        final List<SweepCurve> curves = SweepTable.of(RunReader.read(Path.of("reference/sweep.zip"))).curves();
+
+        assertThat(points(List.of(chart("reference/sweep.zip", "max-rate"))))
+                .extracting(ChartPoint::y, ChartPoint::max)
+                .containsExactlyElementsOf(curves.stream()
+                        .map(curve -> tuple(curve.maxSustainedPerSecond(), curve.bracket().failedPerSecond()))
+                        .toList());
+    }
+
+    private static Chart chart(final String run, final String name) {
+        return RunCharts.of(RunEvaluation.of(RunReader.read(Path.of(run)))).stream()
+                .filter(chart -> chart.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static List<ChartPoint> points(final List<Chart> charts) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("release")
 class ReportInChromiumIT {
     private static final String FIRST_PLOT = "fizeau.plots.find(plot => plot.chart.x.scale === 'percentile')";
+    private static final String CLIPPED_LABELS = "[...document.querySelectorAll('.horizontal text')].filter(text =>"
+            + " text.getBoundingClientRect().right > text.closest('svg').getBoundingClientRect().right).map(text => text.textContent)";
 
     @TempDir
     private static Path temp = Path.of("");
@@ -87,7 +91,7 @@ class ReportInChromiumIT {
         assertThat(chromium.eval("document.querySelectorAll('figure').length").asInt())
                 .isPositive();
         assertThat(chromium.eval(
-                                "[...document.querySelectorAll('figure')].every(f => { const c = f.querySelector('canvas');"
+                                "[...document.querySelectorAll('figure[data-chart]')].every(f => { const c = f.querySelector('canvas');"
                                         + " return c && c.width > 0 && new Uint32Array(c.getContext('2d').getImageData(0, 0, c.width,"
                                         + " c.height).data.buffer).some(v => v !== 0); })")
                         .asBoolean())
@@ -118,12 +122,7 @@ class ReportInChromiumIT {
         assertThat(chromium.eval("document.querySelector('#results td, canvas').getBoundingClientRect().top")
                         .asDouble())
                 .isBetween(1.0, 800.0);
-        assertThat(
-                        chromium.eval(
-                                "[...document.querySelectorAll('.ratios text')].filter(text => text.getBoundingClientRect().right"
-                                        + " > text.closest('svg').getBoundingClientRect().right).map(text => text.textContent)"))
-                .as("clipped labels")
-                .isEmpty();
+        assertThat(chromium.eval(CLIPPED_LABELS)).isEmpty();
         assertThat(chromium.events("Runtime.exceptionThrown")).isEmpty();
         Files.write(
                 Files.createDirectories(Path.of("target/screenshots")).resolve(name + ".png"),
@@ -131,6 +130,69 @@ class ReportInChromiumIT {
                         .decode(chromium.call("Page.captureScreenshot", Map.of())
                                 .path("data")
                                 .asText()));
+
+        setViewport(390, 800);
+        assertThat(chromium.eval(CLIPPED_LABELS)).isEmpty();
+        assertThat(chromium.eval("[...document.querySelectorAll(':is(.good, .bad, .unclear) td:last-child, .horizontal text')]"
+                        + ".filter(e => e.getBoundingClientRect().right > 390).map(e => e.textContent)"))
+                .as("verdicts beyond the screen")
+                .isEmpty();
+    }
+
+    @Test
+    void shouldShowEveryColourInDarkMode() throws Exception {
+        chromium.call(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
+        chromium.open(page);
+
+        final String palette = "[...Object.values(" + PageTemplate.resource("colours.json") + ").flat(), '" + Palette.NEUTRAL + "']";
+        final JsonNode colours = chromium.eval("[..." + palette + ".map(hex => fizeau.contrastColour(hex)),"
+                + " ...[...document.querySelectorAll('.horizontal [stroke^=\"#\"]')].map(e => getComputedStyle(e).stroke),"
+                + " ...[...document.querySelectorAll('.keys i')].map(e => getComputedStyle(e).backgroundColor)]");
+        final double panel = luminance(chromium.eval("getComputedStyle(document.querySelector('figure')).backgroundColor"));
+        // WCAG 2.1, success criterion 1.4.11.
+        assertThat(colours)
+                .hasSizeGreaterThan(chromium.eval(palette).size())
+                .allSatisfy(colour -> assertThat((luminance(colour) + 0.05) / (panel + 0.05)).isGreaterThan(3));
+    }
+
+    private static double luminance(final JsonNode rgb) {
+        final double[] linear = Stream.of(rgb.asText().split("\\D+", -1))
+                .skip(1)
+                .limit(3)
+                .mapToDouble(channel -> Math.pow((Integer.parseInt(channel) / 255.0 + 0.055) / 1.055, 2.4))
+                .toArray();
+        return 0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2];
+    }
+
+    @Test
+    void shouldDrawTheChosenMetricOfAJmhFile() throws Exception {
+        final Run run = ScoreChartsTest.read(
+                temp, ScoreChartsTest.entry("A.a", "avgt", "us/op", 1, "size", "1"), ScoreChartsTest.entry("A.a", "avgt", "us/op", 2, "size", "2"));
+        chromium.open(Files.writeString(temp.resolve("jmh.html"), RunReport.of(RunEvaluation.of(run), "test").html()));
+        final String visible = "fizeau.plots.filter(plot => plot.u.root.offsetWidth > 0).map(plot => plot.chart.y.label)";
+        assertThat(chromium.eval(visible)).extracting(JsonNode::asText).containsExactly("time per operation");
+
+        chromium.eval("(select => { select.selectedIndex = 1; select.dispatchEvent(new Event('change', {bubbles: true})); })"
+                + "(document.querySelector('select'))");
+
+        assertThat(chromium.eval(visible)).extracting(JsonNode::asText).containsExactly("allocation");
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "INTERVALS")
+    void shouldDrawEveryKindOfSeries(final SeriesKind kind) throws Exception {
+        final PageBuilder builder = new PageBuilder();
+        builder.chart(HorizontalSvgTest.chart(new ChartSeries("", "#D55E00", kind, List.of(ChartPoint.at(0, 1), ChartPoint.at(1, 2))),
+                new ChartSeries("other", "#0072B2", SeriesKind.POINTS, List.of(ChartPoint.at(0, 3)))));
+        chromium.open(Files.writeString(temp.resolve("kind.html"), PageTemplate.page("", "test", builder)));
+
+        chromium.await("(c => new Uint32Array(c.getContext('2d').getImageData(0, 0, c.width, c.height).data.buffer)"
+                + ".some(v => (v & 0xff) > 200 && (v >> 16 & 0xff) < 10))(document.querySelector('canvas'))");
+        assertThat(chromium.eval("[...document.querySelectorAll('.legend button')].map(b => b.textContent)"))
+                .extracting(JsonNode::asText)
+                .containsExactly("other");
     }
 
     @Test
@@ -208,10 +270,10 @@ class ReportInChromiumIT {
         final JsonNode ticks = chromium.eval("(() => { const u = " + FIRST_PLOT + ".u; const at = u.axes[0]._splits;"
                 + " return at.map((v, i) => [u.axes[0]._values[i], u.valToPos(v, 'x')]); })()");
 
-        // Of a row's 120,000 samples, 12 lie beyond the last tick.
+        // The largest of a row's 120,000 samples lies just beyond the last tick.
         assertThat(ticks)
                 .extracting(tick -> tick.get(0).asText())
-                .containsExactly("0 %", "50 %", "90 %", "99 %", "99.9 %", "99.99 %");
+                .containsExactly("0 %", "50 %", "90 %", "99 %", "99.9 %", "99.99 %", "99.999 %");
         final double decade =
                 ticks.get(3).get(1).asDouble() - ticks.get(2).get(1).asDouble();
         assertThat(decade).isPositive();

@@ -83,7 +83,8 @@ class RunReportTest {
                         "Manifest");
         assertThat(html)
                 .contains("Round trip, 32 B: percentiles.")
-                .contains("model: mathis")
+                .contains("pftk model of tcp-nio reno")
+                .doesNotContain("mathis model")
                 .contains("failure reason")
                 .contains("no answer within 5000 ms")
                 .contains("host.cpuModel");
@@ -117,9 +118,9 @@ class RunReportTest {
             assertThat(mark.get(1).doubleValue())
                     .isLessThanOrEqualTo(mark.get(3).doubleValue());
         }
-        // Fewer than ten messages of all forks are beyond the next percentile.
-        assertThat(last.get(0).doubleValue()).isEqualTo(99.99);
-        assertThat(last.get(5).asText()).isEqualTo("12 beyond");
+        assertThat(last.get(0).doubleValue()).isEqualTo(100 - 100.0 / 120_001);
+        assertThat(last.get(5).asText()).isEqualTo("max");
+        assertThat(lines.get(0).path("marks").toString()).containsPattern("\\[99.99,[^\\]]*,1,\"12 beyond\"]");
     }
 
     @Test

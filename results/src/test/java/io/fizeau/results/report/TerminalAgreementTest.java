@@ -82,7 +82,7 @@ class TerminalAgreementTest {
     void shouldNameAWorseTailBesideABetterMedian() {
         Path run = variants(6, metric -> metric.equals(Metrics.P50) ? 0.5 : 3).write();
 
-        assertThat(svg(run)).containsPattern("faster[^<]*; p99 [^<]*slower");
+        assertThat(svg(run).replaceAll("</text>\n<text[^>]*>", " ")).containsPattern("faster[^<]*; p99 [^<]*slower");
         assertThat(html(run)).containsPattern("<tr class=\"bad\"><td[^>]*> *new<");
     }
 
