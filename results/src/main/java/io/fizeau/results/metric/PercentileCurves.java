@@ -52,7 +52,9 @@ public final class PercentileCurves {
         final List<String> problems = new ArrayList<>();
         for (final ForkResult fork : row.successfulForks()) {
             final Map<String, RunFile> logs = new TreeMap<>(fork.latencies().logs());
-            if (logs.isEmpty() && latencyFilter.test(SAMPLED) && new Percentile(Percentile.CLOSED_LOOP, "max").isSampledByJmh(fork)) {
+            if (logs.isEmpty()
+                    && latencyFilter.test(SAMPLED)
+                    && new Percentile(Percentile.CLOSED_LOOP, "max").isSampledByJmh(fork)) {
                 forksByLatency
                         .computeIfAbsent(SAMPLED, name -> new ArrayList<>())
                         .add(fork);
@@ -93,8 +95,9 @@ public final class PercentileCurves {
             final Percentile percentile = new Percentile(latencyName, name);
             final MetricValue table = MetricValue.of(new RowMetric(Metrics.percentile(name), percentile), forks);
             // From p90 on, the value of a table is already that of all messages.
-            final double valueNs =
-                    percent >= MergedPercentile.MIN_PERCENT && table.isPresent() ? table.value() : percentile.mergedNs(forks);
+            final double valueNs = percent >= MergedPercentile.MIN_PERCENT && table.isPresent()
+                    ? table.value()
+                    : percentile.mergedNs(forks);
             if (Double.isFinite(valueNs)) {
                 final MetricValue latency = new MetricValue(
                         table.metric().withAggregation(Aggregation.MERGED),
@@ -104,7 +107,9 @@ public final class PercentileCurves {
                         table.isLowerBound(),
                         false);
                 points.add(new CurvePoint(
-                        percent, latency, count > 0 ? OptionalLong.of(count - Samples.rank(percent, count)) : OptionalLong.empty()));
+                        percent,
+                        latency,
+                        count > 0 ? OptionalLong.of(count - Samples.rank(percent, count)) : OptionalLong.empty()));
             }
         }
         return points;

@@ -22,15 +22,14 @@ public enum AxisUnit {
     /** Returns a round value with its unit, and without trailing zeros. */
     String tickLabel(final double value) {
         final String number = Math.abs(value) >= 1000 ? NumberFormats.count(value) : NumberFormats.significant(value);
-        final String text =
-                switch (this) {
-                    case TIME -> NumberFormats.duration(value);
-                    case COUNT -> number + "/s";
-                    case BYTES -> number + " B";
-                    case MBIT -> number + " Mbit/s";
-                    case PERCENT -> number + '%';
-                    case RATIO, NUMBER -> number;
-                };
+        final String text = switch (this) {
+            case TIME -> NumberFormats.duration(value);
+            case COUNT -> number + "/s";
+            case BYTES -> number + " B";
+            case MBIT -> number + " Mbit/s";
+            case PERCENT -> number + '%';
+            case RATIO, NUMBER -> number;
+        };
         return value == 0 ? "0" : text.replaceFirst("(\\.\\d*?)0+(?!\\d)", "$1").replaceFirst("\\.(?!\\d)", "");
     }
 }

@@ -68,7 +68,8 @@ public record Chart(
                 " or ",
                 has(PointKind.INVALID) ? "an invalid row" : "",
                 has(PointKind.UNSUSTAINED) ? "a rate that was not sustained" : "");
-        final String uncertain = x.scale() == AxisScale.PERCENTILE ? "Dotted: uncertain." : "A hollow point is an uncertain percentile.";
+        final String uncertain =
+                x.scale() == AxisScale.PERCENTILE ? "Dotted: uncertain." : "A hollow point is an uncertain percentile.";
         return Document.joinNonEmpty(
                 " ",
                 description,
@@ -91,8 +92,7 @@ public record Chart(
     }
 
     private Chart covering(final List<Double> values) {
-        return new Chart(
-                name, title, description, x, y.covering(values), categories, series, isHorizontal);
+        return new Chart(name, title, description, x, y.covering(values), categories, series, isHorizontal);
     }
 
     private boolean has(final PointKind kind) {

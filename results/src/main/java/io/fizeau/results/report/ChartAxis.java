@@ -17,16 +17,15 @@ public record ChartAxis(String label, AxisUnit unit, AxisScale scale, List<Doubl
 
     /** Returns the axis of a metric, whose values must be multiplied by its {@link #factor}. */
     static ChartAxis of(final Metric metric, final AxisScale scale) {
-        final AxisUnit unit =
-                switch (metric.unit()) {
-                    case "ns", "ns/op", "ms" -> AxisUnit.TIME;
-                    case "1/s" -> AxisUnit.COUNT;
-                    case "B", "B/op", "B/connection" -> AxisUnit.BYTES;
-                    case "Mbit/s" -> AxisUnit.MBIT;
-                    case "fraction" -> AxisUnit.PERCENT;
-                    case "B/B", "ratio" -> AxisUnit.RATIO;
-                    default -> AxisUnit.NUMBER;
-                };
+        final AxisUnit unit = switch (metric.unit()) {
+            case "ns", "ns/op", "ms" -> AxisUnit.TIME;
+            case "1/s" -> AxisUnit.COUNT;
+            case "B", "B/op", "B/connection" -> AxisUnit.BYTES;
+            case "Mbit/s" -> AxisUnit.MBIT;
+            case "fraction" -> AxisUnit.PERCENT;
+            case "B/B", "ratio" -> AxisUnit.RATIO;
+            default -> AxisUnit.NUMBER;
+        };
         final boolean namesUnit = unit == AxisUnit.NUMBER && !metric.unit().equals("#");
         return new ChartAxis(Document.joinNonEmpty(", ", metric.label(), namesUnit ? metric.unit() : ""), unit, scale);
     }
@@ -47,12 +46,11 @@ public record ChartAxis(String label, AxisUnit unit, AxisScale scale, List<Doubl
 
     /** Returns a copy whose label says which values of a metric are better. */
     ChartAxis withDirection(final Metric metric) {
-        final String direction =
-                switch (metric.better()) {
-                    case HIGHER -> " (higher is better)";
-                    case LOWER -> " (lower is better)";
-                    case NEITHER -> "";
-                };
+        final String direction = switch (metric.better()) {
+            case HIGHER -> " (higher is better)";
+            case LOWER -> " (lower is better)";
+            case NEITHER -> "";
+        };
         return new ChartAxis(label + direction, unit, scale, covered);
     }
 }

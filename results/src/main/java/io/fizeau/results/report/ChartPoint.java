@@ -19,13 +19,24 @@ import io.fizeau.results.suite.Metric;
 public record ChartPoint(double x, double y, double min, double max, PointKind kind, String note, int row) {
     static final int NO_ROW = -1;
 
-    ChartPoint(final double x, final double y, final double min, final double max, final PointKind kind, final String note) {
+    ChartPoint(
+            final double x,
+            final double y,
+            final double min,
+            final double max,
+            final PointKind kind,
+            final String note) {
         this(x, y, min, max, kind, note, NO_ROW);
     }
 
     /** Returns the table's value of a row, in the unit of {@link ChartAxis#of}. */
-    static ChartPoint of(final double x, final RunEvaluation evaluation, final ScenarioMember member, final Metric metric) {
-        return of(x, evaluation.value(member, metric), evaluation.validity(member).isValid(), "")
+    static ChartPoint of(
+            final double x, final RunEvaluation evaluation, final ScenarioMember member, final Metric metric) {
+        return of(
+                        x,
+                        evaluation.value(member, metric),
+                        evaluation.validity(member).isValid(),
+                        "")
                 .times(ChartAxis.factor(metric))
                 .inRow(evaluation.rowIndex(member.key()));
     }

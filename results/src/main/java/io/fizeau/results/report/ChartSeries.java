@@ -24,6 +24,10 @@ public record ChartSeries(String name, String colour, SeriesKind kind, String me
     /** Returns a copy whose points all belong to one row. */
     ChartSeries inRow(final int row) {
         return new ChartSeries(
-                name, colour, kind, metric, points.stream().map(point -> point.inRow(row)).toList());
+                name,
+                colour,
+                kind,
+                metric,
+                points.stream().map(point -> point.inRow(row)).toList());
     }
 }

@@ -26,8 +26,7 @@ import java.util.stream.Stream;
 
 /** Builds percentile charts: a row's value at each percentile, and the range of its forks. Not thread-safe. */
 final class CurveCharts {
-    static final String DESCRIPTION =
-            "Line: all samples of all forks, up to the maximum; band: min to max over forks.";
+    static final String DESCRIPTION = "Line: all samples of all forks, up to the maximum; band: min to max over forks.";
 
     /** A line has the percentiles that tables print, even if they only repeat its maximum. */
     private static final List<Double> TABLE_PERCENTILES = List.of(50.0, 90.0, 99.0, 99.9, 99.99);
@@ -100,7 +99,8 @@ final class CurveCharts {
         final RowCurves rowCurves =
                 PercentileCurves.read(row, name -> name.equals(latencyName) || name.equals(PercentileCurves.SAMPLED));
         problems.addAll(rowCurves.problems());
-        final List<CurvePoint> curve = rowCurves.curves().values().stream().findFirst().orElse(List.of());
+        final List<CurvePoint> curve =
+                rowCurves.curves().values().stream().findFirst().orElse(List.of());
         final Map<Double, ChartPoint> points = new TreeMap<>();
         for (final CurvePoint point : curve) {
             final MetricValue latency = point.latency();

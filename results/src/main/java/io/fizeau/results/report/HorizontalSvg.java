@@ -90,7 +90,9 @@ final class HorizontalSvg {
     String element(final String attributes) {
         return body.isEmpty()
                 ? ""
-                : String.format(Locale.ROOT, "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"%d 0 %2$.0f %3$d\" width=\"%2$.0f\" font-size=\"13\""
+                : String.format(
+                        Locale.ROOT,
+                        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"%d 0 %2$.0f %3$d\" width=\"%2$.0f\" font-size=\"13\""
                                 + " font-family=\"sans-serif\" fill=\"currentColor\" %4$s>\n%5$s</svg>\n",
                         -MARGIN / 2,
                         width + MARGIN,
@@ -116,9 +118,10 @@ final class HorizontalSvg {
     }
 
     private static int columnWidth(final Stream<String> texts, final int minWidth) {
-        return MARGIN + (int) texts.flatMap(text -> wrap(text, MAX_TEXT_WIDTH).stream())
-                .mapToDouble(HorizontalSvg::widthOf)
-                .reduce(minWidth, Math::max);
+        return MARGIN
+                + (int) texts.flatMap(text -> wrap(text, MAX_TEXT_WIDTH).stream())
+                        .mapToDouble(HorizontalSvg::widthOf)
+                        .reduce(minWidth, Math::max);
     }
 
     /** Returns an entry for each x that has a mark, with the notes of its marks. */
@@ -128,8 +131,12 @@ final class HorizontalSvg {
                 .toList();
         for (final ChartSeries series : chart.series()) {
             if (series.kind() != SeriesKind.REFERENCE) {
-                series.points().forEach(point -> notes.get(category(point))
-                        .merge(point.x(), point.note(), (first, second) -> Document.joinNonEmpty("; ", first, second)));
+                series.points()
+                        .forEach(point -> notes.get(category(point))
+                                .merge(
+                                        point.x(),
+                                        point.note(),
+                                        (first, second) -> Document.joinNonEmpty("; ", first, second)));
             }
         }
         return notes;
@@ -140,7 +147,9 @@ final class HorizontalSvg {
     }
 
     private static int markRows(final List<Panel> panels, final int category) {
-        return panels.stream().mapToInt(panel -> panel.notes().get(category).size()).reduce(1, Math::max);
+        return panels.stream()
+                .mapToInt(panel -> panel.notes().get(category).size())
+                .reduce(1, Math::max);
     }
 
     private Strip drawTextsBeside(final List<Panel> panels, final int category) {
@@ -150,7 +159,9 @@ final class HorizontalSvg {
                         .flatMap(note -> wrap(note, MAX_TEXT_WIDTH).stream())
                         .toList())
                 .toList();
-        final int lines = notes.stream().mapToInt(List::size).reduce(Math.max(name.size(), markRows(panels, category)), Math::max);
+        final int lines = notes.stream()
+                .mapToInt(List::size)
+                .reduce(Math.max(name.size(), markRows(panels, category)), Math::max);
         final Strip strip = new Strip(y, ROW_HEIGHT + (lines - 1) * LINE_HEIGHT);
         drawCentred(0, strip, name);
         for (int i = 0; i < panels.size(); i++) {
@@ -173,7 +184,8 @@ final class HorizontalSvg {
                 .flatMap(panel -> panel.notes().get(category).values().stream())
                 .filter(note -> !note.isEmpty())
                 .collect(Collectors.joining(", "));
-        final String text = Document.joinNonEmpty(": ", panels.get(0).chart().categories().get(category), notes);
+        final String text =
+                Document.joinNonEmpty(": ", panels.get(0).chart().categories().get(category), notes);
         for (final String line : wrap(text, NARROW_WIDTH)) {
             y += LINE_HEIGHT;
             label(0, y, line);
@@ -188,7 +200,8 @@ final class HorizontalSvg {
         for (final Panel panel : panels) {
             final SvgAxis axis = panel.axis();
             int baseline = top + 4;
-            for (final String line : wrap(panel.chart().y().label(), (axis.rightPx() - axis.leftPx() + MARGIN / 2.0) / SMALL_SCALE)) {
+            for (final String line :
+                    wrap(panel.chart().y().label(), (axis.rightPx() - axis.leftPx() + MARGIN / 2.0) / SMALL_SCALE)) {
                 baseline += MARGIN;
                 text((axis.leftPx() + axis.rightPx()) / 2.0, baseline, SMALL, line);
             }
@@ -204,8 +217,8 @@ final class HorizontalSvg {
             for (final double tick : axis.ticks()) {
                 final String label = panel.chart().y().unit().tickLabel(tick);
                 final double halfWidth = SMALL_SCALE * widthOf(label) / 2;
-                final double x = Math.min(
-                        Math.max(axis.x(tick), axis.leftPx() - 4 + halfWidth), axis.rightPx() + 4 - halfWidth);
+                final double x =
+                        Math.min(Math.max(axis.x(tick), axis.leftPx() - 4 + halfWidth), axis.rightPx() + 4 - halfWidth);
                 if (x - halfWidth >= freeX) {
                     text(x, y, SMALL, label);
                     freeX = x + halfWidth + 4;
@@ -219,8 +232,14 @@ final class HorizontalSvg {
         final SvgAxis axis = panel.axis();
         final StringBuilder background = new StringBuilder();
         final int widthPx = axis.rightPx() - axis.leftPx();
-        strips.forEach(strip ->
-                background.append(String.format(Locale.ROOT, "M%d %dh%dv%dh%dz", axis.leftPx(), strip.top() + 1, widthPx, strip.height() - 2, -widthPx)));
+        strips.forEach(strip -> background.append(String.format(
+                Locale.ROOT,
+                "M%d %dh%dv%dh%dz",
+                axis.leftPx(),
+                strip.top() + 1,
+                widthPx,
+                strip.height() - 2,
+                -widthPx)));
         body.append(String.format(Locale.ROOT, "<path d=\"%s\" opacity=\"0.06\"/>\n", background));
         final StringBuilder grid = new StringBuilder();
         for (final double tick : axis.ticks()) {
@@ -256,18 +275,24 @@ final class HorizontalSvg {
                     continue;
                 }
                 final Strip strip = strips.get(category(point));
-                final List<Double> rows = List.copyOf(panel.notes().get(category(point)).keySet());
+                final List<Double> rows =
+                        List.copyOf(panel.notes().get(category(point)).keySet());
                 final long centre = strip.top()
                         + strip.height() / 2
                         + (2L * rows.indexOf(point.x()) + 1 - rows.size()) * LINE_HEIGHT / 2;
-                final double base =
-                        series.kind() == SeriesKind.BARS ? stacks.merge(point.x(), point.y(), Double::sum) - point.y() : 0;
+                final double base = series.kind() == SeriesKind.BARS
+                        ? stacks.merge(point.x(), point.y(), Double::sum) - point.y()
+                        : 0;
                 final long x = Math.round(axis.x(base + point.y()));
                 final boolean isCrossed = point.kind() == PointKind.INVALID || point.kind() == PointKind.UNSUSTAINED;
                 if (series.kind() == SeriesKind.BARS) {
                     marks.append(String.format(Locale.ROOT, "M%.0f %dH%d", axis.x(base), centre, x));
                     if (isCrossed) {
-                        body.append(String.format(Locale.ROOT, "<path d=\"M%d %dm-8-8l16 16m0-16l-16 16\" stroke=\"currentColor\"/>\n", x, centre));
+                        body.append(String.format(
+                                Locale.ROOT,
+                                "<path d=\"M%d %dm-8-8l16 16m0-16l-16 16\" stroke=\"currentColor\"/>\n",
+                                x,
+                                centre));
                     }
                     continue;
                 }
@@ -279,7 +304,12 @@ final class HorizontalSvg {
                     marks.append(mark(series.kind(), x, centre));
                 }
                 if (point.min() < point.max()) {
-                    lines.append(String.format(Locale.ROOT, "M%.0f %dm0-3v6m0-3H%.0fm0-3v6", axis.x(point.min()), centre, axis.x(point.max())));
+                    lines.append(String.format(
+                            Locale.ROOT,
+                            "M%.0f %dm0-3v6m0-3H%.0fm0-3v6",
+                            axis.x(point.min()),
+                            centre,
+                            axis.x(point.max())));
                 }
             }
             path(series, lines.toString(), "stroke-width=\"1.5\"");
@@ -328,7 +358,12 @@ final class HorizontalSvg {
 
     private void path(final ChartSeries series, final String data, final String attributes) {
         if (!data.isEmpty()) {
-            body.append(String.format(Locale.ROOT, "<path d=\"%s\" fill=\"none\" stroke=\"%s\" %s/>\n", data, series.colour(), attributes));
+            body.append(String.format(
+                    Locale.ROOT,
+                    "<path d=\"%s\" fill=\"none\" stroke=\"%s\" %s/>\n",
+                    data,
+                    series.colour(),
+                    attributes));
         }
     }
 
@@ -338,7 +373,13 @@ final class HorizontalSvg {
     }
 
     private void text(final double x, final int baseline, final String attributes, final String text) {
-        body.append(String.format(Locale.ROOT, "<text x=\"%.0f\" y=\"%d\"%s>%s</text>\n", x, baseline, attributes, HtmlText.escape(text)));
+        body.append(String.format(
+                Locale.ROOT,
+                "<text x=\"%.0f\" y=\"%d\"%s>%s</text>\n",
+                x,
+                baseline,
+                attributes,
+                HtmlText.escape(text)));
     }
 
     /** Breaks a text at spaces, or within a word that is longer than a line. */

@@ -83,29 +83,41 @@ final class LinkCharts {
                 if (!model.isEmpty()) {
                     predicted
                             .computeIfAbsent(model, key -> new ArrayList<>())
-                            .add(ChartPoint.at(x, evaluation.value(member, Metrics.MODEL_GOODPUT).value())
+                            .add(ChartPoint.at(
+                                            x,
+                                            evaluation
+                                                    .value(member, Metrics.MODEL_GOODPUT)
+                                                    .value())
                                     .inRow(evaluation.rowIndex(member.key())));
                 }
             }
             final String colour = palette.colour(name);
             series.add(new ChartSeries(name, colour, SeriesKind.MEASURED, measured).withMetric(Metrics.GOODPUT));
-            predicted.forEach((model, points) -> models.add(
-                    new ChartSeries(model + " model of " + name, colour, SeriesKind.MODEL, points).withMetric(Metrics.MODEL_GOODPUT)));
+            predicted.forEach((model, points) ->
+                    models.add(new ChartSeries(model + " model of " + name, colour, SeriesKind.MODEL, points)
+                            .withMetric(Metrics.MODEL_GOODPUT)));
         });
         series.addAll(models);
         final double linkMbit = LinkParameter.of(members.get(0).key()).bitsPerSecond() / BITS_PER_MBIT;
         if (linkMbit > 0) {
             series.add(new ChartSeries(
-                    "link rate", Palette.NEUTRAL, SeriesKind.REFERENCE, List.of(ChartPoint.at(isLog ? losses.get(0) : 0, linkMbit))));
+                    "link rate",
+                    Palette.NEUTRAL,
+                    SeriesKind.REFERENCE,
+                    List.of(ChartPoint.at(isLog ? losses.get(0) : 0, linkMbit))));
         }
         return new Chart(
                 "goodput",
                 Document.joinNonEmpty(", ", "Goodput vs. loss", title) + '.',
                 "Payload rate at the receiver. Line: geometric mean over forks; band: min to max."
-                        + (models.isEmpty() ? "" : " A model predicts its congestion control on that link, and ignores the link rate."),
+                        + (models.isEmpty()
+                                ? ""
+                                : " A model predicts its congestion control on that link, and ignores the link rate."),
                 new ChartAxis("packet loss", AxisUnit.PERCENT, isLog ? AxisScale.LOG : AxisScale.NAMES),
                 new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LOG),
-                isLog ? List.of() : losses.stream().map(loss -> Csv.number(loss) + " %").toList(),
+                isLog
+                        ? List.of()
+                        : losses.stream().map(loss -> Csv.number(loss) + " %").toList(),
                 series);
     }
 }

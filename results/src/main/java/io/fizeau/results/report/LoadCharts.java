@@ -41,10 +41,11 @@ final class LoadCharts {
             int row) {
         ChartPoint toChartPoint(final MetricValue value) {
             return ChartPoint.of(
-                    offeredPerSecond,
-                    value,
-                    isValid && isUnsustained ? PointKind.UNSUSTAINED : PointKind.of(value, isValid),
-                    note).inRow(row);
+                            offeredPerSecond,
+                            value,
+                            isValid && isUnsustained ? PointKind.UNSUSTAINED : PointKind.of(value, isValid),
+                            note)
+                    .inRow(row);
         }
     }
 
@@ -61,9 +62,12 @@ final class LoadCharts {
         }
         groups.forEach((title, pointsBySeries) -> {
             if (pointsBySeries.values().stream().anyMatch(loadPoints -> loadPoints.size() > 1)) {
-                charts.add(latencyChart("load-p50", title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns, palette));
-                charts.add(latencyChart("load-p99", title + ": p99 vs. load.", pointsBySeries, LoadPoint::p99Ns, palette));
-                charts.add(latencyChart("load-p99.9", title + ": p99.9 vs. load.", pointsBySeries, LoadPoint::p999Ns, palette));
+                charts.add(
+                        latencyChart("load-p50", title + ": p50 vs. load.", pointsBySeries, LoadPoint::p50Ns, palette));
+                charts.add(
+                        latencyChart("load-p99", title + ": p99 vs. load.", pointsBySeries, LoadPoint::p99Ns, palette));
+                charts.add(latencyChart(
+                        "load-p99.9", title + ": p99.9 vs. load.", pointsBySeries, LoadPoint::p999Ns, palette));
                 charts.add(throughputChart(title, pointsBySeries, palette));
             }
         });
@@ -83,7 +87,8 @@ final class LoadCharts {
                     "",
                     palette.colour(curve.name()),
                     SeriesKind.POINTS,
-                    List.of(new ChartPoint(series.size(), rate, rate, failed > rate ? failed : rate, kind, curve.maxRateSummary()))));
+                    List.of(new ChartPoint(
+                            series.size(), rate, rate, failed > rate ? failed : rate, kind, curve.maxRateSummary()))));
         }
         return new Chart(
                         "max-rate",
@@ -111,7 +116,8 @@ final class LoadCharts {
 
     private static LoadPoint toLoadPoint(final Run run, final SweepCurve curve, final SweepPoint point) {
         final int row = IntStream.range(0, run.rows().size())
-                .filter(i -> run.rows().get(i).key().number("rate") == point.ratePerSecond() && curve.contains(run.rows().get(i)))
+                .filter(i -> run.rows().get(i).key().number("rate") == point.ratePerSecond()
+                        && curve.contains(run.rows().get(i)))
                 .findFirst()
                 .orElse(ChartPoint.NO_ROW);
         final boolean isSustained = point.outcome() == RateOutcome.PASS;

@@ -57,7 +57,8 @@ final class PageBuilder {
             return;
         }
         body.append("<div class=\"choice\"><label>metric <select autocomplete=\"off\">");
-        choices.forEach(chart -> body.append(HtmlText.element("option", chart.y().label())));
+        choices.forEach(
+                chart -> body.append(HtmlText.element("option", chart.y().label())));
         body.append("</select></label>\n");
         for (int i = 0; i < choices.size(); i++) {
             body.append(i == 0 ? "<div>" : "<div hidden>");
@@ -204,7 +205,9 @@ final class PageBuilder {
         body.append("<div class=\"wide\" tabindex=\"0\"><table");
         // On a phone, a last column of text, such as the verdicts, moves below the numbers.
         if (columns.size() > 2 && columns.get(columns.size() - 1).isLeftAligned()) {
-            body.append(" class=\"folded\" style=\"--columns:").append(columns.size() - 1).append('"');
+            body.append(" class=\"folded\" style=\"--columns:")
+                    .append(columns.size() - 1)
+                    .append('"');
         }
         body.append(">\n<thead><tr>");
         columns.forEach(column -> cell("th scope=\"col\"", "th", column.isLeftAligned(), column.heading()));

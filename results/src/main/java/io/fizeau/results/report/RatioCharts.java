@@ -45,7 +45,8 @@ final class RatioCharts {
             values.add(new ChartSeries("", colour, SeriesKind.EVENTS, forks(x, member, metric)).inRow(row));
             values.add(new ChartSeries("", colour, SeriesKind.POINTS, List.of(point)).withMetric(metric));
             if (hasRatio) {
-                final ChartPoint ratio = ratio(x, comparison, evaluation.validity(member).isValid());
+                final ChartPoint ratio =
+                        ratio(x, comparison, evaluation.validity(member).isValid());
                 ratios.add(new ChartSeries("", colour, SeriesKind.POINTS, List.of(ratio.withNote(outcome))).inRow(row));
             }
         }
@@ -102,7 +103,8 @@ final class RatioCharts {
         final PointKind kind = isValid ? PointKind.VALID : PointKind.INVALID;
         return comparison
                 .filter(RatioCharts::hasInterval)
-                .map(each -> new ChartPoint(x, ratio, each.ratio().low(), each.ratio().high(), kind, ""))
+                .map(each -> new ChartPoint(
+                        x, ratio, each.ratio().low(), each.ratio().high(), kind, ""))
                 .orElseGet(() -> new ChartPoint(x, ratio, ratio, ratio, kind, ""));
     }
 

@@ -24,7 +24,8 @@ public final class RunCharts {
         final Run run = evaluation.run();
         summary.add(ScoreCharts.of(evaluation, palette));
         if (run.hasManifest() && run.manifest().sweep().isEmpty()) {
-            summary.add(new ChartSection("ratios", "Forks and ratios", RatioCharts.INTRODUCTION, ofSuites(evaluation, palette)));
+            summary.add(new ChartSection(
+                    "ratios", "Forks and ratios", RatioCharts.INTRODUCTION, ofSuites(evaluation, palette)));
         }
         summary.add(ChartSection.of("load", "Load", LoadCharts.of(evaluation, palette)));
 
@@ -79,12 +80,14 @@ public final class RunCharts {
             final List<Scenario> scenarios,
             final Palette palette) {
         final List<ChartGroup> groups = new ArrayList<>();
-        final boolean hasScoreCharts = ScoreCharts.isCharted(evaluation, scenarios.get(0).members().get(0).row());
+        final boolean hasScoreCharts = ScoreCharts.isCharted(
+                evaluation, scenarios.get(0).members().get(0).row());
         if (!hasScoreCharts) {
             groups.add(ChartGroup.open(TrendCharts.of(evaluation, scenarios, palette)));
         }
         scenarios.stream()
-                .filter(scenario -> !hasScoreCharts || !scenario.comparedParameter().isEmpty())
+                .filter(scenario ->
+                        !hasScoreCharts || !scenario.comparedParameter().isEmpty())
                 .forEach(scenario -> groups.add(RatioCharts.of(evaluation, scenario, palette)));
         for (final EventTimeline timeline : suite.timelines()) {
             groups.add(ChartGroup.open(EventCharts.of(timeline, evaluation, scenarios, palette)));

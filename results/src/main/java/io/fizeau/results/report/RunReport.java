@@ -81,8 +81,10 @@ public final class RunReport {
         final HorizontalSvg svg = new HorizontalSvg(false);
         final Palette palette = new Palette(List.of(evaluation));
         for (final Scenario scenario : evaluation.scenarios()) {
-            if (evaluation.run().manifest().sweep().isEmpty() && !scenario.comparedParameter().isEmpty()) {
-                final List<Chart> charts = RatioCharts.of(evaluation, scenario, palette).charts();
+            if (evaluation.run().manifest().sweep().isEmpty()
+                    && !scenario.comparedParameter().isEmpty()) {
+                final List<Chart> charts =
+                        RatioCharts.of(evaluation, scenario, palette).charts();
                 if (!charts.isEmpty()) {
                     svg.add(scenario.fullTitle(), charts);
                 }

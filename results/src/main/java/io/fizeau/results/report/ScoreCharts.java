@@ -68,7 +68,8 @@ final class ScoreCharts {
                 .flatMap(scenario -> scenario.members().stream())
                 .filter(member -> isCharted(evaluation, member.row()))
                 .toList();
-        this.benchmarkNames = ShortNames.ofBenchmarks(members.stream().map(ScenarioMember::key).toList());
+        this.benchmarkNames = ShortNames.ofBenchmarks(
+                members.stream().map(ScenarioMember::key).toList());
         members.forEach(member -> metrics.put(member.key(), metrics(member.row())));
     }
 
@@ -96,7 +97,8 @@ final class ScoreCharts {
                 "scores",
                 "Scores",
                 omitsMetrics
-                        ? "The page offers " + NumberFormats.pluralize(maxMetrics, "metric") + " per chart. The export has all."
+                        ? "The page offers " + NumberFormats.pluralize(maxMetrics, "metric")
+                                + " per chart. The export has all."
                         : "",
                 groups);
     }
@@ -107,7 +109,9 @@ final class ScoreCharts {
         long pointCount = 0;
         while (pointCount <= MAX_POINTS && count < MAX_POINTS) {
             final int index = count++;
-            pointCount += metrics.values().stream().filter(ofRow -> ofRow.size() > index).count();
+            pointCount += metrics.values().stream()
+                    .filter(ofRow -> ofRow.size() > index)
+                    .count();
         }
         return Math.max(2, count - 1);
     }
@@ -117,7 +121,10 @@ final class ScoreCharts {
         final Stream<RowMetric> secondary = row.suite().isPresent()
                 ? Stream.empty()
                 : RowMetrics.of(row).stream().filter(metric -> !Metrics.PERCENTILES.contains(metric.id()));
-        return Stream.of(RowMetrics.primary(row).stream(), RowMetrics.find(row, Metrics.JVM_ALLOCATION.id()).stream(), secondary)
+        return Stream.of(
+                        RowMetrics.primary(row).stream(),
+                        RowMetrics.find(row, Metrics.JVM_ALLOCATION.id()).stream(),
+                        secondary)
                 .flatMap(Function.identity())
                 .map(RowMetric::metric)
                 .distinct()
@@ -128,21 +135,28 @@ final class ScoreCharts {
         final List<RowSet> sets = new ArrayList<>();
         final List<ScenarioMember> singles = new ArrayList<>();
         for (final List<ScenarioMember> ofClass : group(
-                members, member -> List.of(className(member.key().benchmark()), member.row().mode()))) {
+                members,
+                member -> List.of(
+                        className(member.key().benchmark()), member.row().mode()))) {
             final List<ScenarioMember> categorical = new ArrayList<>();
             for (final List<ScenarioMember> rows : group(ofClass, ScoreCharts::declaredParameters)) {
                 numericParameter(rows)
-                        .ifPresentOrElse(parameter -> split(rows, parameter, List.of(), sets), () -> categorical.addAll(rows));
+                        .ifPresentOrElse(
+                                parameter -> split(rows, parameter, List.of(), sets), () -> categorical.addAll(rows));
             }
             if (withoutVariant(differing(categorical)).isEmpty()) {
                 singles.addAll(categorical);
             } else {
-                sets.add(new RowSet(title(categorical, List.of()), categorical, Optional.empty(), differing(categorical)));
+                sets.add(new RowSet(
+                        title(categorical, List.of()), categorical, Optional.empty(), differing(categorical)));
             }
         }
         // The classes with one benchmark each share a chart.
-        for (final List<ScenarioMember> rows : group(singles, member -> member.row().mode())) {
-            final List<String> named = Stream.of(BENCHMARK, Variant.PARAMETER).filter(differing(rows)::contains).toList();
+        for (final List<ScenarioMember> rows :
+                group(singles, member -> member.row().mode())) {
+            final List<String> named = Stream.of(BENCHMARK, Variant.PARAMETER)
+                    .filter(differing(rows)::contains)
+                    .toList();
             sets.add(new RowSet(title(rows, List.of()), rows, Optional.empty(), named));
         }
         return sets;
@@ -158,7 +172,8 @@ final class ScoreCharts {
     private Optional<String> numericParameter(final List<ScenarioMember> rows) {
         return withoutVariant(differing(rows)).stream()
                 .filter(name -> !name.equals(BENCHMARK) && !JmhResult.isCondition(name))
-                .filter(name -> positions(rows, name).size() == group(rows, row -> value(row, name)).size())
+                .filter(name -> positions(rows, name).size()
+                        == group(rows, row -> value(row, name)).size())
                 .max(Comparator.comparingInt(name -> positions(rows, name).size()));
     }
 
@@ -172,27 +187,35 @@ final class ScoreCharts {
     }
 
     /** Moves parameters from the legend to the title, those with the fewest values first, until the lines are few enough. */
-    private void split(final List<ScenarioMember> rows, final String parameter, final List<String> fixed, final List<RowSet> sets) {
-        final List<String> named = differing(rows).stream().filter(name -> !name.equals(parameter)).toList();
+    private void split(
+            final List<ScenarioMember> rows,
+            final String parameter,
+            final List<String> fixed,
+            final List<RowSet> sets) {
+        final List<String> named =
+                differing(rows).stream().filter(name -> !name.equals(parameter)).toList();
         if (group(rows, row -> name(row, withoutVariant(named))).size() <= MAX_LINES) {
             sets.add(new RowSet(title(rows, fixed), rows, Optional.of(parameter), named));
             return;
         }
         final String moved = withoutVariant(named).stream()
-                .min(Comparator.comparingInt(name -> group(rows, row -> value(row, name)).size()))
+                .min(Comparator.comparingInt(
+                        name -> group(rows, row -> value(row, name)).size()))
                 .orElseThrow();
         final Collection<List<ScenarioMember>> parts = group(rows, row -> value(row, moved));
         if (withoutVariant(named).size() > 1) {
-            final List<String> moreFixed = Stream.concat(fixed.stream(), Stream.of(moved)).toList();
+            final List<String> moreFixed =
+                    Stream.concat(fixed.stream(), Stream.of(moved)).toList();
             parts.forEach(part -> split(part, parameter, moreFixed, sets));
             return;
         }
         final List<List<ScenarioMember>> lines = List.copyOf(parts);
         final int chartCount = (lines.size() - 1) / MAX_LINES + 1;
         for (int i = 0; i < chartCount; i++) {
-            final List<ScenarioMember> part = lines.subList(i * lines.size() / chartCount, (i + 1) * lines.size() / chartCount).stream()
-                    .flatMap(List::stream)
-                    .toList();
+            final List<ScenarioMember> part =
+                    lines.subList(i * lines.size() / chartCount, (i + 1) * lines.size() / chartCount).stream()
+                            .flatMap(List::stream)
+                            .toList();
             sets.add(new RowSet(title(rows, fixed) + ", part " + (i + 1), part, Optional.of(parameter), named));
         }
     }
@@ -203,7 +226,9 @@ final class ScoreCharts {
         return Document.joinNonEmpty(
                 ", ",
                 !differing(rows).contains(BENCHMARK) ? benchmark : isOneClass(rows) ? className(benchmark) : "",
-                name(first, fixed.stream().filter(name -> !name.equals(BENCHMARK)).toList()),
+                name(
+                        first,
+                        fixed.stream().filter(name -> !name.equals(BENCHMARK)).toList()),
                 first.row().mode().isEmpty() ? "" : "mode " + first.row().mode());
     }
 
@@ -216,34 +241,51 @@ final class ScoreCharts {
             }
         }
         return byMetric.values().stream()
-                .map(measured -> chart(rows, List.copyOf(measured.keySet()), measured.values().iterator().next()))
+                .map(measured -> chart(
+                        rows,
+                        List.copyOf(measured.keySet()),
+                        measured.values().iterator().next()))
                 .toList();
     }
 
     private Chart chart(final RowSet rows, final List<ScenarioMember> measured, final Metric metric) {
         final boolean hasJmhErrors = !evaluation.run().hasManifest()
                 && measured.stream().anyMatch(member -> Double.isFinite(JmhError.of(member.row(), metric)));
-        final List<Double> positions = rows.parameter().map(name -> positions(rows.members(), name)).orElse(List.of());
-        final ChartAxis x = new ChartAxis(rows.parameter().map(JarRows::declaredName).orElse(""), AxisUnit.NUMBER, xScale(positions));
+        final List<Double> positions =
+                rows.parameter().map(name -> positions(rows.members(), name)).orElse(List.of());
+        final ChartAxis x = new ChartAxis(
+                rows.parameter().map(JarRows::declaredName).orElse(""), AxisUnit.NUMBER, xScale(positions));
         final List<String> categories = new ArrayList<>();
         final Map<List<String>, List<ChartPoint>> lines = new LinkedHashMap<>();
         final boolean omitsClass = rows.named().contains(BENCHMARK) && isOneClass(rows.members());
-        final List<String> colourKeys = rows.members().stream().map(member -> colourKey(rows, member)).distinct().toList();
+        final List<String> colourKeys = rows.members().stream()
+                .map(member -> colourKey(rows, member))
+                .distinct()
+                .toList();
         for (final ScenarioMember member : measured) {
             final String fullName = rows.named().isEmpty() ? benchmarkName(member) : name(member, rows.named());
-            final String name = fullName.substring(omitsClass ? benchmarkName(member).lastIndexOf('.') + 1 : 0);
-            final String colour = rows.named().contains(Variant.PARAMETER) && (rows.parameter().isEmpty() || colourKeys.size() == 1)
+            final String name =
+                    fullName.substring(omitsClass ? benchmarkName(member).lastIndexOf('.') + 1 : 0);
+            final String colour = rows.named().contains(Variant.PARAMETER)
+                            && (rows.parameter().isEmpty() || colourKeys.size() == 1)
                     ? palette.colour(member.name())
                     : Palette.nth(colourKeys.indexOf(colourKey(rows, member)));
             final ChartPoint point;
             if (rows.parameter().isPresent()) {
-                final double position = NumberParser.count(value(member, rows.parameter().get()));
-                point = point(x.scale() == AxisScale.NAMES ? positions.indexOf(position) : position, member, metric, hasJmhErrors);
+                final double position =
+                        NumberParser.count(value(member, rows.parameter().get()));
+                point = point(
+                        x.scale() == AxisScale.NAMES ? positions.indexOf(position) : position,
+                        member,
+                        metric,
+                        hasJmhErrors);
             } else {
-                point = point(categories.size(), member, metric, hasJmhErrors).withNote(evaluation.value(member, metric).text());
+                point = point(categories.size(), member, metric, hasJmhErrors)
+                        .withNote(evaluation.value(member, metric).text());
                 categories.add(name);
             }
-            lines.computeIfAbsent(List.of(rows.parameter().isPresent() ? name : "", colour), key -> new ArrayList<>()).add(point);
+            lines.computeIfAbsent(List.of(rows.parameter().isPresent() ? name : "", colour), key -> new ArrayList<>())
+                    .add(point);
         }
         final SeriesKind kind = rows.parameter().isPresent() ? SeriesKind.ERRORBARS : SeriesKind.POINTS;
         final List<ChartSeries> series = new ArrayList<>();
@@ -258,7 +300,9 @@ final class ScoreCharts {
         return new Chart(
                 "score",
                 rows.title() + ": " + metric.label() + (x.label().isEmpty() ? "" : " vs. " + x.label()) + '.',
-                hasJmhErrors ? "Error bars: JMH's error (99.9% confidence) around the value." : "Error bars: min to max over forks.",
+                hasJmhErrors
+                        ? "Error bars: JMH's error (99.9% confidence) around the value."
+                        : "Error bars: min to max over forks.",
                 x,
                 rows.parameter().isPresent() ? y : y.withDirection(metric),
                 categories,
@@ -274,7 +318,8 @@ final class ScoreCharts {
         return rows.named().size() > 1 ? member.key().benchmark() : "";
     }
 
-    private ChartPoint point(final double x, final ScenarioMember member, final Metric metric, final boolean hasJmhErrors) {
+    private ChartPoint point(
+            final double x, final ScenarioMember member, final Metric metric, final boolean hasJmhErrors) {
         final ChartPoint point = ChartPoint.of(x, evaluation, member, metric);
         if (!hasJmhErrors) {
             return point;
@@ -289,7 +334,9 @@ final class ScoreCharts {
         if (positions.isEmpty() || positions.get(0) <= 0) {
             return AxisScale.NAMES;
         }
-        return positions.get(positions.size() - 1) >= MIN_LOG_RANGE * positions.get(0) ? AxisScale.LOG : AxisScale.LINEAR;
+        return positions.get(positions.size() - 1) >= MIN_LOG_RANGE * positions.get(0)
+                ? AxisScale.LOG
+                : AxisScale.LINEAR;
     }
 
     /** A linear axis starts at 0, so that noise does not look like a trend. */
@@ -306,8 +353,8 @@ final class ScoreCharts {
 
     /** Returns the benchmark, the parameters and the variant, as far as they differ between the rows. */
     private List<String> differing(final List<ScenarioMember> rows) {
-        final List<String> names =
-                new ArrayList<>(RowNames.differingParams(rows.stream().map(row -> row.key().params()).toList()));
+        final List<String> names = new ArrayList<>(RowNames.differingParams(
+                rows.stream().map(row -> row.key().params()).toList()));
         if (names.remove(Variant.PARAMETER)) {
             names.add(Variant.PARAMETER);
         }
@@ -338,7 +385,8 @@ final class ScoreCharts {
     }
 
     private String benchmarkName(final ScenarioMember member) {
-        return benchmarkNames.getOrDefault(member.key().benchmark(), member.key().simpleName());
+        return benchmarkNames.getOrDefault(
+                member.key().benchmark(), member.key().simpleName());
     }
 
     private static boolean isOneClass(final List<ScenarioMember> rows) {
@@ -351,6 +399,8 @@ final class ScoreCharts {
 
     private static Collection<List<ScenarioMember>> group(
             final List<ScenarioMember> rows, final Function<ScenarioMember, Object> key) {
-        return rows.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values();
+        return rows.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 }

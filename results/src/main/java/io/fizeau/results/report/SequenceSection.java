@@ -72,7 +72,8 @@ final class SequenceSection {
                         new ChartAxis("payload (bytes)", AxisUnit.NUMBER, AxisScale.LINEAR),
                         List.of(),
                         series(fork.latencies().sequence(), palette.colour(member.name())).stream()
-.map(line -> line.inRow(evaluation.rowIndex(member.key()))).toList()));
+                                .map(line -> line.inRow(evaluation.rowIndex(member.key())))
+                                .toList()));
             } catch (final CorruptLogException e) {
                 problems.add("the sequence of fork " + fork.entry().index() + ": " + e.getMessage());
             }

@@ -75,7 +75,8 @@ final class SvgAxis {
     /** Returns the position of a value, which is clamped to the axis. */
     double x(final double value) {
         final double clamped = Math.max(min, Math.min(max, value));
-        return leftPx + widthPx * (isLog ? Math.log(clamped / min) / Math.log(max / min) : (clamped - min) / (max - min));
+        return leftPx
+                + widthPx * (isLog ? Math.log(clamped / min) / Math.log(max / min) : (clamped - min) / (max - min));
     }
 
     /** Returns at least two round values on the axis. They include 1 if the axis does. */

@@ -157,7 +157,11 @@ final class TimelineSection {
     }
 
     static Chart chart(
-            final String title, final String description, final List<TimelineBin> allBins, final String colour, final int row) {
+            final String title,
+            final String description,
+            final List<TimelineBin> allBins,
+            final String colour,
+            final int row) {
         final List<TimelineBin> bins = merged(allBins);
         final long originUs = bins.isEmpty() ? 0 : bins.get(0).startEpochUs();
         final List<ChartSeries> series = new ArrayList<>(List.of(

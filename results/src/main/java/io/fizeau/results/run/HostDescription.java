@@ -14,8 +14,7 @@ public record HostDescription(String cpu, String cpuCount, String kernel) {
     public static HostDescription of(final Map<String, String> host) {
         final String count = JvmDescription.valueOrEmpty(host, "availableProcessors");
         return new HostDescription(
-                JvmDescription.valueOrEmpty(host, "cpuModel")
-                        .replaceAll("\\((R|TM)\\)| (CPU|Processor)\\b| @.*", ""),
+                JvmDescription.valueOrEmpty(host, "cpuModel").replaceAll("\\((R|TM)\\)| (CPU|Processor)\\b| @.*", ""),
                 count.isEmpty() ? "" : count + (count.equals("1") ? " CPU" : " CPUs"),
                 JvmDescription.valueOrEmpty(host, "kernel")
                         .replaceFirst("^Linux version (\\S+).*$", "Linux $1")

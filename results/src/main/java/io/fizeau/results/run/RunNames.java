@@ -58,7 +58,8 @@ public final class RunNames {
                 final String name = usedNames.add(derived) ? derived : numbered(derived, 2, usedNames);
                 names.add(new RunName(name, name));
             } else {
-                names.add(new RunName(sideSizes.getOrDefault(side, 0L) == 1 ? side : numbered(side, 1, usedNames), side));
+                names.add(
+                        new RunName(sideSizes.getOrDefault(side, 0L) == 1 ? side : numbered(side, 1, usedNames), side));
             }
         }
         return names;
@@ -80,8 +81,10 @@ public final class RunNames {
             final List<RunArgument> runs,
             final List<Manifest> manifests,
             final Map<Integer, String> names) {
-        if (group.size() == 1 && (!prefix.isEmpty() || !manifests.get(group.get(0)).label().isEmpty())) {
-            names.put(group.get(0), prefix.isEmpty() ? manifests.get(group.get(0)).label() : prefix);
+        if (group.size() == 1
+                && (!prefix.isEmpty() || !manifests.get(group.get(0)).label().isEmpty())) {
+            names.put(
+                    group.get(0), prefix.isEmpty() ? manifests.get(group.get(0)).label() : prefix);
         } else if (propertyIndex == PROPERTIES.size()) {
             final List<String> suffixes = pathsOrTimes(
                     group.stream().map(i -> runs.get(i).location()).toList(),
@@ -108,8 +111,9 @@ public final class RunNames {
 
     private static List<String> pathsOrTimes(final List<Path> locations, final List<String> startTimes) {
         final Map<Path, String> shortPaths = ShortNames.ofFiles(locations);
-        final List<String> paths =
-                locations.stream().map(path -> shortPaths.getOrDefault(path, "")).toList();
+        final List<String> paths = locations.stream()
+                .map(path -> shortPaths.getOrDefault(path, ""))
+                .toList();
         for (final int length : TIME_LENGTHS) {
             if (startTimes.stream().anyMatch(time -> time.length() < length)) {
                 break;

@@ -90,7 +90,9 @@ public record SweepCurve(
                 && bracket.sustainedPerSecond() == maxPerSecond
                 && !bracket.isGeneratorLimited()
                 && !partsDisagree();
-        return maxPerSecond > 0 ? (isLimitFound ? "" : "at least ") + NumberFormats.rate(maxPerSecond) + "/s" : "not found";
+        return maxPerSecond > 0
+                ? (isLimitFound ? "" : "at least ") + NumberFormats.rate(maxPerSecond) + "/s"
+                : "not found";
     }
 
     /** Returns whether longer forks have decided a rate. */

@@ -53,7 +53,9 @@ class CurveChartsTest {
         assertThat(chart.series())
                 .map(line -> line.points().get(line.points().size() - 1))
                 .extracting(ChartPoint::x, point -> Math.round(point.y()), ChartPoint::kind)
-                .containsExactly(tuple(100 - 100.0 / 20_001, 50_000L, PointKind.UNCERTAIN), tuple(99.99, 90_000_000L, PointKind.UNCERTAIN));
+                .containsExactly(
+                        tuple(100 - 100.0 / 20_001, 50_000L, PointKind.UNCERTAIN),
+                        tuple(99.99, 90_000_000L, PointKind.UNCERTAIN));
         assertThat(chart.caption()).contains("Dotted").doesNotContain("cross");
     }
 
@@ -76,17 +78,24 @@ class CurveChartsTest {
     @Test
     void shouldShowTheWorstTailOfTheQuickRun() {
         final Chart openLoop = RunCharts.of(RunEvaluation.of(RunReader.read(Path.of("reference/quick.zip")))).stream()
-                .filter(chart -> chart.name().equals("percentiles") && chart.title().startsWith("Open loop"))
+                .filter(chart ->
+                        chart.name().equals("percentiles") && chart.title().startsWith("Open loop"))
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(Collections.max(openLoop.series(), Comparator.comparingDouble(line -> at(line, 99))).name())
+        assertThat(Collections.max(openLoop.series(), Comparator.comparingDouble(line -> at(line, 99)))
+                        .name())
                 .isEqualTo("aeron-ipc");
-        assertThat(Collections.min(openLoop.series(), Comparator.comparingDouble(line -> at(line, 50))).name())
+        assertThat(Collections.min(openLoop.series(), Comparator.comparingDouble(line -> at(line, 50)))
+                        .name())
                 .isEqualTo("aeron-ipc");
     }
 
     private static double at(final ChartSeries line, final double percentile) {
-        return line.points().stream().filter(point -> point.x() == percentile).findFirst().orElseThrow().y();
+        return line.points().stream()
+                .filter(point -> point.x() == percentile)
+                .findFirst()
+                .orElseThrow()
+                .y();
     }
 }

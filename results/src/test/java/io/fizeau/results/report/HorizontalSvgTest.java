@@ -33,7 +33,11 @@ class HorizontalSvgTest {
         final String note = "<b>".repeat(100);
         final String svg = svg(
                 isNarrow,
-                new ChartSeries("", "#000001", SeriesKind.POINTS, List.of(ChartPoint.at(0.8, 1).withNote(note))),
+                new ChartSeries(
+                        "",
+                        "#000001",
+                        SeriesKind.POINTS,
+                        List.of(ChartPoint.at(0.8, 1).withNote(note))),
                 new ChartSeries("", "#000002", SeriesKind.POINTS, List.of(ChartPoint.at(1.2, Double.MAX_VALUE))));
 
         assertThat(firstNumbers(svg, "#000002")[1]).isGreaterThan(firstNumbers(svg, "#000001")[1] + 9);
@@ -53,12 +57,15 @@ class HorizontalSvgTest {
     }
 
     private static String svg(final boolean isNarrow, final ChartSeries... series) {
-        return new HorizontalSvg(isNarrow).add("", List.of(chart(series).horizontal())).element("");
+        return new HorizontalSvg(isNarrow)
+                .add("", List.of(chart(series).horizontal()))
+                .element("");
     }
 
     /** Returns the start of the first path of a colour, and the argument of its first line. */
     private static double[] firstNumbers(final String svg, final String colour) {
-        final Matcher path = Pattern.compile("d=\"M(\\d+) (\\d+)[Hhv](\\d+)[^>]*" + colour).matcher(svg);
+        final Matcher path =
+                Pattern.compile("d=\"M(\\d+) (\\d+)[Hhv](\\d+)[^>]*" + colour).matcher(svg);
         assertThat(path.find()).isTrue();
         return new double[] {
             Double.parseDouble(path.group(1)), Double.parseDouble(path.group(2)), Double.parseDouble(path.group(3))

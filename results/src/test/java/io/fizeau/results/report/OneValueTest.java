@@ -3,7 +3,6 @@ package io.fizeau.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.fizeau.results.StoredRuns;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.compare.RunEvaluation;
@@ -73,7 +72,8 @@ class OneValueTest {
     }
 
     /** A percentile curve has the values of the tables from p90 on. */
-    private static Optional<MetricValue> tableValue(RunEvaluation evaluation, Chart chart, ChartSeries series, ChartPoint point) {
+    private static Optional<MetricValue> tableValue(
+            RunEvaluation evaluation, Chart chart, ChartSeries series, ChartPoint point) {
         String id = series.metric();
         if (chart.x().scale() == AxisScale.PERCENTILE && point.x() >= 90) {
             id = point.note().startsWith("max") ? "max" : "p" + Csv.number(point.x());

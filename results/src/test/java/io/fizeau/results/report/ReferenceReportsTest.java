@@ -49,7 +49,8 @@ class ReferenceReportsTest {
         assertThat(RunCharts.of(evaluation))
                 .filteredOn(chart -> chart.name().equals("values"))
                 .extracting(Chart::title)
-                .containsExactlyElementsOf(evaluation.scenarios().stream().map(Scenario::fullTitle).toList());
+                .containsExactlyElementsOf(
+                        evaluation.scenarios().stream().map(Scenario::fullTitle).toList());
         // Long outcomes are wrapped.
         final String text = charts.replaceAll("</text>\n<text[^>]*>", " ");
         evaluation
@@ -76,7 +77,11 @@ class ReferenceReportsTest {
         final List<Chart> curves = new CurveCharts().charts(evaluation, rows, palette);
 
         assertThat(points(page.charts())).isNotEmpty().allMatch(point -> Double.isFinite(point.y()));
-        assertThat(points(curves).stream().filter(point -> point.kind() == PointKind.VALID).mapToDouble(ChartPoint::x).max()).hasValue(99);
+        assertThat(points(curves).stream()
+                        .filter(point -> point.kind() == PointKind.VALID)
+                        .mapToDouble(ChartPoint::x)
+                        .max())
+                .hasValue(99);
     }
 
     @Test
@@ -84,7 +89,8 @@ class ReferenceReportsTest {
         final RunEvaluation evaluation = RunEvaluation.of(RunReader.read(Path.of("reference/variants.zip")));
         final PageBuilder page = new PageBuilder();
 
-        page.section(TimelineSection.of(evaluation, evaluation.run().rows(), new Palette(List.of(evaluation)), new ArrayList<>()));
+        page.section(TimelineSection.of(
+                evaluation, evaluation.run().rows(), new Palette(List.of(evaluation)), new ArrayList<>()));
 
         final List<Double> values = points(page.charts()).stream()
                 .map(ChartPoint::y)
@@ -105,19 +111,24 @@ class ReferenceReportsTest {
         assertThat(goodput.series())
                 .extracting(ChartSeries::kind, line -> line.points().size())
                 .containsExactly(
-                        tuple(SeriesKind.MEASURED, 3), tuple(SeriesKind.MEASURED, 3), tuple(SeriesKind.MODEL, 2), tuple(SeriesKind.REFERENCE, 1));
+                        tuple(SeriesKind.MEASURED, 3),
+                        tuple(SeriesKind.MEASURED, 3),
+                        tuple(SeriesKind.MODEL, 2),
+                        tuple(SeriesKind.REFERENCE, 1));
         assertThat(goodput.series().get(2).name()).startsWith("cubic model of tcp-nio");
         assertThat(goodput.series().get(3).points().get(0).y()).isEqualTo(100);
     }
 
     @Test
     void shouldPlotTheBracketsOfASweep() {
-        final List<SweepCurve> curves = SweepTable.of(RunReader.read(Path.of("reference/sweep.zip"))).curves();
+        final List<SweepCurve> curves =
+                SweepTable.of(RunReader.read(Path.of("reference/sweep.zip"))).curves();
 
         assertThat(points(List.of(chart("reference/sweep.zip", "max-rate"))))
                 .extracting(ChartPoint::y, ChartPoint::max)
                 .containsExactlyElementsOf(curves.stream()
-                        .map(curve -> tuple(curve.maxSustainedPerSecond(), curve.bracket().failedPerSecond()))
+                        .map(curve -> tuple(
+                                curve.maxSustainedPerSecond(), curve.bracket().failedPerSecond()))
                         .toList());
     }
 

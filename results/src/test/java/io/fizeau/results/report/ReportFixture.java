@@ -46,7 +46,15 @@ final class ReportFixture {
             builder.overLink(
                     0,
                     "ThroughputBenchmark.oneWay",
-                    Map.of("transport", "tcp-nio", "impair", "loss=" + loss + ":delay=5ms", "messageBytes", "1024", "congestion", "reno"),
+                    Map.of(
+                            "transport",
+                            "tcp-nio",
+                            "impair",
+                            "loss=" + loss + ":delay=5ms",
+                            "messageBytes",
+                            "1024",
+                            "congestion",
+                            "reno"),
                     Map.of("goodput", loss.equals("1%") ? 7.1 : 22.4, "model:mathis", 10.0, "model:pftk", 9.0));
         }
         builder.failed(0, RunFolderBuilder.CLOSED, "tcp-nio?wait=select", "no answer within 5000 ms");

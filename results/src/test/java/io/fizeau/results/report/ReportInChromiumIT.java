@@ -133,8 +133,9 @@ class ReportInChromiumIT {
 
         setViewport(390, 800);
         assertThat(chromium.eval(CLIPPED_LABELS)).isEmpty();
-        assertThat(chromium.eval("[...document.querySelectorAll(':is(.good, .bad, .unclear) td:last-child, .horizontal text')]"
-                        + ".filter(e => e.getBoundingClientRect().right > 390).map(e => e.textContent)"))
+        assertThat(chromium.eval(
+                        "[...document.querySelectorAll(':is(.good, .bad, .unclear) td:last-child, .horizontal text')]"
+                                + ".filter(e => e.getBoundingClientRect().right > 390).map(e => e.textContent)"))
                 .as("verdicts beyond the screen")
                 .isEmpty();
     }
@@ -146,15 +147,18 @@ class ReportInChromiumIT {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
         chromium.open(page);
 
-        final String palette = "[...Object.values(" + PageTemplate.resource("colours.json") + ").flat(), '" + Palette.NEUTRAL + "']";
+        final String palette =
+                "[...Object.values(" + PageTemplate.resource("colours.json") + ").flat(), '" + Palette.NEUTRAL + "']";
         final JsonNode colours = chromium.eval("[..." + palette + ".map(hex => fizeau.contrastColour(hex)),"
                 + " ...[...document.querySelectorAll('.horizontal [stroke^=\"#\"]')].map(e => getComputedStyle(e).stroke),"
                 + " ...[...document.querySelectorAll('.keys i')].map(e => getComputedStyle(e).backgroundColor)]");
-        final double panel = luminance(chromium.eval("getComputedStyle(document.querySelector('figure')).backgroundColor"));
+        final double panel =
+                luminance(chromium.eval("getComputedStyle(document.querySelector('figure')).backgroundColor"));
         // WCAG 2.1, success criterion 1.4.11.
         assertThat(colours)
                 .hasSizeGreaterThan(chromium.eval(palette).size())
-                .allSatisfy(colour -> assertThat((luminance(colour) + 0.05) / (panel + 0.05)).isGreaterThan(3));
+                .allSatisfy(colour ->
+                        assertThat((luminance(colour) + 0.05) / (panel + 0.05)).isGreaterThan(3));
     }
 
     private static double luminance(final JsonNode rgb) {
@@ -169,13 +173,19 @@ class ReportInChromiumIT {
     @Test
     void shouldDrawTheChosenMetricOfAJmhFile() throws Exception {
         final Run run = ScoreChartsTest.read(
-                temp, ScoreChartsTest.entry("A.a", "avgt", "us/op", 1, "size", "1"), ScoreChartsTest.entry("A.a", "avgt", "us/op", 2, "size", "2"));
-        chromium.open(Files.writeString(temp.resolve("jmh.html"), RunReport.of(RunEvaluation.of(run), "test").html()));
-        final String visible = "fizeau.plots.filter(plot => plot.u.root.offsetWidth > 0).map(plot => plot.chart.y.label)";
+                temp,
+                ScoreChartsTest.entry("A.a", "avgt", "us/op", 1, "size", "1"),
+                ScoreChartsTest.entry("A.a", "avgt", "us/op", 2, "size", "2"));
+        chromium.open(Files.writeString(
+                temp.resolve("jmh.html"),
+                RunReport.of(RunEvaluation.of(run), "test").html()));
+        final String visible =
+                "fizeau.plots.filter(plot => plot.u.root.offsetWidth > 0).map(plot => plot.chart.y.label)";
         assertThat(chromium.eval(visible)).extracting(JsonNode::asText).containsExactly("time per operation");
 
-        chromium.eval("(select => { select.selectedIndex = 1; select.dispatchEvent(new Event('change', {bubbles: true})); })"
-                + "(document.querySelector('select'))");
+        chromium.eval(
+                "(select => { select.selectedIndex = 1; select.dispatchEvent(new Event('change', {bubbles: true})); })"
+                        + "(document.querySelector('select'))");
 
         assertThat(chromium.eval(visible)).extracting(JsonNode::asText).containsExactly("allocation");
     }
@@ -184,7 +194,8 @@ class ReportInChromiumIT {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "INTERVALS")
     void shouldDrawEveryKindOfSeries(final SeriesKind kind) throws Exception {
         final PageBuilder builder = new PageBuilder();
-        builder.chart(HorizontalSvgTest.chart(new ChartSeries("", "#D55E00", kind, List.of(ChartPoint.at(0, 1), ChartPoint.at(1, 2))),
+        builder.chart(HorizontalSvgTest.chart(
+                new ChartSeries("", "#D55E00", kind, List.of(ChartPoint.at(0, 1), ChartPoint.at(1, 2))),
                 new ChartSeries("other", "#0072B2", SeriesKind.POINTS, List.of(ChartPoint.at(0, 3)))));
         chromium.open(Files.writeString(temp.resolve("kind.html"), PageTemplate.page("", "test", builder)));
 

@@ -29,12 +29,17 @@ class ScoreChartsTest {
                 entry("A.put", "avgt", "ms/op", 4, "size", "10"));
 
         assertThat(charts)
-                .extracting(chart -> chart.series().get(0).metric(), chart -> chart.y().unit(), chart -> chart.x().label())
-                .containsExactly(tuple("time", AxisUnit.TIME, "size"), tuple("gc.alloc.rate.norm", AxisUnit.BYTES, "size"));
+                .extracting(
+                        chart -> chart.series().get(0).metric(),
+                        chart -> chart.y().unit(),
+                        chart -> chart.x().label())
+                .containsExactly(
+                        tuple("time", AxisUnit.TIME, "size"), tuple("gc.alloc.rate.norm", AxisUnit.BYTES, "size"));
         assertThat(charts.get(0).series()).extracting(ChartSeries::name).containsExactly("get", "put");
         assertThat(points(charts.get(0)))
                 .extracting(ChartPoint::x, point -> Math.round(point.min()), point -> Math.round(point.max()))
-                .containsExactly(tuple(10.0, 1500L, 2500L), tuple(1000.0, 7500L, 8500L), tuple(10.0, 3_500_000L, 4_500_000L));
+                .containsExactly(
+                        tuple(10.0, 1500L, 2500L), tuple(1000.0, 7500L, 8500L), tuple(10.0, 3_500_000L, 4_500_000L));
         assertThat(points(charts.get(1))).extracting(ChartPoint::max).containsOnly(25.0);
         assertThat(charts.get(0).caption()).contains("JMH's error");
     }
@@ -54,7 +59,8 @@ class ScoreChartsTest {
 
     @Test
     void shouldListCategoricalParametersHorizontally() throws IOException {
-        final Chart chart = charts(entry("A.a", "avgt", "ns/op", 1, "size", "10"), entry("A.a", "avgt", "ns/op", 2, "size", "all"))
+        final Chart chart = charts(
+                        entry("A.a", "avgt", "ns/op", 1, "size", "10"), entry("A.a", "avgt", "ns/op", 2, "size", "all"))
                 .get(0);
 
         assertThat(chart.isHorizontal()).isTrue();
@@ -82,14 +88,22 @@ class ScoreChartsTest {
             assertThat(chart.categories()).containsExactly("0", "1", "8");
             assertThat(chart.series()).extracting(ChartSeries::colour).doesNotHaveDuplicates();
         });
-        assertThat(charts.stream().flatMap(chart -> points(chart).stream()).map(ChartPoint::row).sorted())
-                .containsExactlyElementsOf(IntStream.range(0, entries.size()).boxed().toList());
+        assertThat(charts.stream()
+                        .flatMap(chart -> points(chart).stream())
+                        .map(ChartPoint::row)
+                        .sorted())
+                .containsExactlyElementsOf(
+                        IntStream.range(0, entries.size()).boxed().toList());
     }
 
     @Test
     void shouldPlotThePercentilesOfAFileWithoutHistograms() throws IOException {
         final ObjectNode entry = entry("A.a", "sample", "us/op", 3);
-        entry.withObject("/primaryMetric/scorePercentiles").put("0.0", 1).put("50.0", 2).put("99.0", 7).put("100.0", 9);
+        entry.withObject("/primaryMetric/scorePercentiles")
+                .put("0.0", 1)
+                .put("50.0", 2)
+                .put("99.0", 7)
+                .put("100.0", 9);
 
         assertThat(charts(entry))
                 .filteredOn(chart -> chart.name().equals("percentiles"))
@@ -99,8 +113,13 @@ class ScoreChartsTest {
     }
 
     /** Returns an entry of a JMH file with an error of 0.5, and an allocation of 24 +- 1 bytes. */
-    static ObjectNode entry(final String benchmark, final String mode, final String unit, final double score, final String... params) {
-        final ObjectNode entry = Json.MAPPER.createObjectNode().put("benchmark", "x." + benchmark).put("mode", mode).put("threads", 1);
+    static ObjectNode entry(
+            final String benchmark, final String mode, final String unit, final double score, final String... params) {
+        final ObjectNode entry = Json.MAPPER
+                .createObjectNode()
+                .put("benchmark", "x." + benchmark)
+                .put("mode", mode)
+                .put("threads", 1);
         for (int i = 0; i < params.length; i += 2) {
             entry.withObject("/params").put(params[i], params[i + 1]);
         }
@@ -110,7 +129,12 @@ class ScoreChartsTest {
     }
 
     private static void fill(final ObjectNode metric, final double score, final double error, final String unit) {
-        metric.put("score", score).put("scoreError", error).put("scoreUnit", unit).putArray("rawData").addArray().add(score);
+        metric.put("score", score)
+                .put("scoreError", error)
+                .put("scoreUnit", unit)
+                .putArray("rawData")
+                .addArray()
+                .add(score);
     }
 
     static Run read(final Path folder, final ObjectNode... entries) throws IOException {

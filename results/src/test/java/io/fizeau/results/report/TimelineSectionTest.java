@@ -24,8 +24,8 @@ class TimelineSectionTest {
                         : new TimelineBin(1000L * i + (i > 1505 ? 2_000_000 : 0), 1000, 1, 10_000, 20_000, Map.of()))
                 .toList();
 
-        final List<ChartSeries> series =
-                TimelineSection.chart("", "", bins, "#000000", ChartPoint.NO_ROW).series();
+        final List<ChartSeries> series = TimelineSection.chart("", "", bins, "#000000", ChartPoint.NO_ROW)
+                .series();
 
         assertThat(series).extracting(ChartSeries::name).containsExactly("max", "mean", "server GC pause");
         assertThat(series.get(0).points()).hasSizeLessThanOrEqualTo(301).contains(ChartPoint.at(3.505, 7e6));
@@ -40,7 +40,8 @@ class TimelineSectionTest {
                         List.of(
                                 new TimelineBin(0, 1000, 1, 5, 5, Map.of(DisturbanceKind.FAULT, List.of(250_000_000L))),
                                 new TimelineBin(500_000, 1000, 1, 5, 5, Map.of())),
-                        "#000000", ChartPoint.NO_ROW)
+                        "#000000",
+                        ChartPoint.NO_ROW)
                 .series();
 
         assertThat(series.get(0).points())
