@@ -33,6 +33,7 @@ public final class RunFolderBuilder {
     private int finished;
     private int index;
     private String currentVariant = "";
+    private String[] currentJvmArgs = {};
 
     public RunFolderBuilder(final Path folder) {
         this.folder = folder;
@@ -99,6 +100,12 @@ public final class RunFolderBuilder {
                 node.set(field, manifest.get(field).deepCopy());
             }
         }
+        return this;
+    }
+
+    /** Sets the JVM options of the following forks. */
+    public RunFolderBuilder useJvmArgs(final String... jvmArgs) {
+        currentJvmArgs = jvmArgs.clone();
         return this;
     }
 
@@ -295,7 +302,8 @@ public final class RunFolderBuilder {
         write(
                 file,
                 "[{\"jmhVersion\": \"1.37\", \"benchmark\": \"" + benchmark + "\", \"mode\": \"" + mode
-                        + "\", \"threads\": 1, \"forks\": 1, \"jdkVersion\": \"17.0.15\", \"params\": " + paramsJson
+                        + "\", \"threads\": 1, \"forks\": 1, \"jdkVersion\": \"17.0.15\", \"jvmArgs\": "
+                        + JSON.valueToTree(currentJvmArgs) + ", \"params\": " + paramsJson
                         + ", \"primaryMetric\": " + primary + ", \"secondaryMetrics\": " + secondary + "}]\n");
         addForkEntry(round, file, benchmark, params, "OK", "");
         return this;

@@ -12,7 +12,6 @@ import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.coordinator.runfolder.RunRecorder;
-import io.fizeau.bench.coordinator.runfolder.VariantEntry;
 import io.fizeau.bench.engine.FakeForks.Fate;
 import io.fizeau.results.compare.GateOutcome;
 import io.fizeau.results.compare.MetricComparison;
@@ -28,6 +27,7 @@ import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingState;
+import io.fizeau.results.run.Variant;
 import io.fizeau.results.validity.Validity;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -405,9 +405,9 @@ class EngineTest {
     private Run run(int rounds, Optional<SequentialStop> stop) {
         Schedule schedule = schedule(rounds);
         BuildInfo build = new BuildInfo("", "", "", "", Map.of());
-        List<VariantEntry> entries = variants.stream()
-                .map(name -> new VariantEntry(
-                        name, "", name, List.of(), "", List.of(), "", build, Map.of(), Map.of(), List.of()))
+        List<Variant> entries = variants.stream()
+                .map(name -> new Variant(
+                        name, "", name, List.of(), "", List.of(), "", Map.of(), Map.of(), Map.of(), List.of()))
                 .toList();
         RunFolder folder = RunFolder.create(directory, Instant.EPOCH, "fake");
         RunMetadata metadata = new RunMetadata(

@@ -51,7 +51,7 @@ final class MemoryRun implements RunWriter {
                 Map.of(),
                 Map.of(),
                 Map.of(),
-                new RoundCounts(finishedRounds, finishedRounds),
+                new RoundCounts(finishedRounds, finishedRounds, 0),
                 List.of(),
                 List.of(),
                 List.of(),

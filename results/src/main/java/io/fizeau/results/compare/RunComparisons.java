@@ -87,7 +87,9 @@ public final class RunComparisons {
                                 .map(comparison -> comparison.withVerdictOf(Optional.empty()))
                                 .toList()
                         : comparisons;
-        return new RunComparison(base, candidate, design, reported, differences(base, candidate), errors);
+        final List<ManifestDifference> differences = new ArrayList<>(JvmDifferences.of(matcher.pairings()));
+        differences.addAll(differences(base, candidate));
+        return new RunComparison(base, candidate, design, reported, differences, errors);
     }
 
     private static ComparisonDesign design(final ComparisonSide base, final ComparisonSide candidate) {

@@ -18,9 +18,11 @@ import java.util.stream.Collectors;
  * @param preset the name of the preset, for example {@code quick}.
  * @param topology {@code LOOPBACK} if client and server ran on one host.
  * @param commandLine the arguments of the command.
- * @param build the version, commit, dirty flag and jar hash; an unreadable value is {@code unavailable: REASON}.
+ * @param build the version, commit, dirty flag, jar hash and {@linkplain BuildFields libraries}; an unreadable value is
+ *     {@code unavailable: REASON}.
  * @param host the host metadata, in the same form as {@code build}.
- * @param jvm the JVM metadata, in the same form as {@code build}.
+ * @param jvm the JVM metadata that all rows of the first variant share, in the same form as {@code build}. A row's
+ *     options, collector and heap are in {@link Row#jvm()}.
  * @param rounds the planned and finished rounds.
  * @param transports the requested transports.
  * @param skipped the transports that were skipped, with the reason.

@@ -46,6 +46,8 @@ final class ManifestReader {
             final boolean complete,
             final String incompleteReason,
             final List<SuiteDescriptor> suites) {
+        final List<SkippedTransport> skipped =
+                root.path("skipped").valueStream().map(ManifestReader::skipped).toList();
         return new Manifest(
                 label,
                 complete,
@@ -55,19 +57,15 @@ final class ManifestReader {
                 text(root, "preset"),
                 text(root, "topology"),
                 texts(root.path("commandLine")),
-                textMap(root.path("build")),
+                BuildFields.read(root.path("build")),
                 textMap(root.path("host")),
                 textMap(root.path("jvm")),
-                new RoundCounts(
-                        integer(root.path("rounds"), "planned", 0), integer(root.path("rounds"), "finished", 0)),
+                rounds(root.path("rounds")),
                 root.path("transports")
                         .valueStream()
                         .map(ManifestReader::transport)
                         .toList(),
-                root.path("skipped")
-                        .valueStream()
-                        .map(node -> new SkippedTransport(text(node, "spec"), text(node, "reason")))
-                        .toList(),
+                skipped,
                 root.path("hosts").valueStream().map(ManifestReader::host).toList(),
                 forks(root.path("forks")),
                 stopping(root.path("stopping")),
@@ -75,10 +73,10 @@ final class ManifestReader {
                 suites,
                 textMap(root.path("server")),
                 text(root, "impairment"),
-                comparison(root));
+                comparison(root, skipped));
     }
 
-    private static ComparisonPlan comparison(final JsonNode root) {
+    private static ComparisonPlan comparison(final JsonNode root, final List<SkippedTransport> skipped) {
         final Map<String, List<String>> order = new HashMap<>();
         root.path("order").properties().forEach(entry -> order.put(entry.getKey(), texts(entry.getValue())));
         return new ComparisonPlan(
@@ -87,11 +85,21 @@ final class ManifestReader {
                 order,
                 texts(root.path("selectedParams")),
                 checks(root.path("checks")),
-                root.path("skipped")
-                        .valueStream()
-                        .filter(node -> flag(node, "blocksGate", false))
-                        .map(node -> text(node, "spec"))
+                skipped.stream()
+                        .filter(SkippedTransport::blocksGate)
+                        .map(SkippedTransport::spec)
                         .toList());
+    }
+
+    private static RoundCounts rounds(final JsonNode node) {
+        return new RoundCounts(
+                integer(node, "planned", 0),
+                integer(node, "finished", 0),
+                node.path("seed").asLong());
+    }
+
+    private static SkippedTransport skipped(final JsonNode node) {
+        return new SkippedTransport(text(node, "spec"), text(node, "reason"), flag(node, "blocksGate", false));
     }
 
     private static RunChecks checks(final JsonNode node) {
@@ -112,7 +120,7 @@ final class ManifestReader {
                 text(node, "java"),
                 texts(node.path("jvmArgs")),
                 text(node, "codeHash"),
-                textMap(node.path("build")),
+                BuildFields.read(node.path("build")),
                 textMap(node.path("jvm")),
                 textMap(node.path("server")),
                 node.path("transports")
@@ -128,7 +136,6 @@ final class ManifestReader {
 
     private static ManifestTransport transport(final JsonNode node) {
         final String waitStrategy = text(node, "waitStrategy");
-        final String verdict = text(node.path("tck"), "verdict");
         return new ManifestTransport(
                 text(node, "spec"),
                 text(node, "name"),
@@ -136,11 +143,23 @@ final class ManifestReader {
                 waitStrategy.isEmpty() ? "spinning" : waitStrategy,
                 flag(node, "available", true),
                 text(node, "reason"),
-                new TckOutcome(verdict.isEmpty() ? "NOT_RUN" : verdict, text(node.path("tck"), "detail")),
+                tck(node.path("tck")),
                 flag(node, "plugin", false),
                 text(node, "baseSpec"),
                 texts(node.path("serverOptions")),
                 text(node, "titleOption"));
+    }
+
+    private static TckOutcome tck(final JsonNode node) {
+        final String verdict = text(node, "verdict");
+        return verdict.isEmpty()
+                ? TckOutcome.notRun(text(node, "detail"))
+                : new TckOutcome(
+                        verdict,
+                        integer(node, "passed", 0),
+                        integer(node, "failed", 0),
+                        integer(node, "skipped", 0),
+                        text(node, "detail"));
     }
 
     /** Skips suites that cannot be parsed. Their rows are treated as having no suite. */

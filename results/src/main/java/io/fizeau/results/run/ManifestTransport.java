@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
@@ -26,7 +27,7 @@ public record ManifestTransport(
         boolean available,
         String reason,
         TckOutcome tck,
-        boolean plugin,
-        String baseSpec,
-        List<String> serverOptions,
-        String titleOption) {}
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean plugin,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String baseSpec,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> serverOptions,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String titleOption) {}

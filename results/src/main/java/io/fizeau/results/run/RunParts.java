@@ -143,6 +143,7 @@ public final class RunParts {
         if (isDivided) {
             mergeBenchmarkShares(merged, manifests);
         }
+        shareJvms(merged, manifests);
         merged.set(TRANSPORTS, transports(manifests));
         merged.set(VARIANTS, variants(manifests));
         mergeSweeps(merged);
@@ -203,9 +204,20 @@ public final class RunParts {
     private static ArrayNode variants(final List<JsonNode> manifests) {
         final ArrayNode merged = JSON.arrayNode();
         for (final List<JsonNode> entries : groupElements(manifests, VARIANTS, "name")) {
-            merged.add(shallowCopy(entries.get(0)).<ObjectNode>set(TRANSPORTS, transports(entries)));
+            final ObjectNode variant = shallowCopy(entries.get(0));
+            shareJvms(variant, entries);
+            merged.add(variant.<ObjectNode>set(TRANSPORTS, transports(entries)));
         }
         return merged;
+    }
+
+    /** Keeps what the JVMs of all parts share. The parts of a jar's run have different benchmarks, and so their options. */
+    private static void shareJvms(final ObjectNode merged, final List<JsonNode> parents) {
+        parents.stream()
+                .map(parent -> JsonFile.textMap(parent.path("jvm")))
+                .filter(jvm -> !jvm.isEmpty())
+                .reduce(JvmDescription::sharedEntries)
+                .ifPresent(jvm -> merged.set("jvm", Json.MAPPER.valueToTree(jvm)));
     }
 
     /** Groups the elements of the named array of all parents by the value of a field. */

@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -15,9 +16,9 @@ import java.util.regex.Pattern;
  * @param java the JDK, as the user specified it; empty for the default.
  * @param jvmArgs the JVM options, as the user specified them.
  * @param codeHash the content hash of its build and plug-ins; empty if it is unknown.
- * @param build the version, commit and hash of the variant's build.
- * @param jvm the metadata that the client's JVM reported.
- * @param server the metadata that the server's JVM reported.
+ * @param build the version, commit, hash and {@linkplain BuildFields libraries} of the variant's build.
+ * @param jvm the metadata that the client JVMs of all its rows share.
+ * @param server the metadata that the server JVMs of all its rows share.
  * @param transports the transports, as the variant's build and plug-ins describe them.
  */
 public record Variant(
@@ -28,7 +29,7 @@ public record Variant(
         String java,
         List<String> jvmArgs,
         String codeHash,
-        Map<String, String> build,
+        @JsonSerialize(converter = BuildFields.class) Map<String, String> build,
         Map<String, String> jvm,
         Map<String, String> server,
         List<ManifestTransport> transports) {
@@ -43,6 +44,12 @@ public record Variant(
 
     /** The note of a fork that ran neither the replaced library that the user named, nor any other that differs. */
     public static final String UNUSED_LIBRARY_NOTE = "unusedLibrary";
+
+    /** Returns a copy with the metadata of the client's and the server's JVM. */
+    public Variant withJvms(final Map<String, String> clientJvm, final Map<String, String> serverJvm) {
+        return new Variant(
+                name, transport, against, plugins, java, jvmArgs, codeHash, build, clientJvm, serverJvm, transports);
+    }
 
     /** Returns whether both variants run the same code with the same settings, as in an A/A run. */
     public boolean isIdenticalTo(final Variant other) {

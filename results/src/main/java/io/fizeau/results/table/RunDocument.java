@@ -115,6 +115,7 @@ final class RunDocument {
         final RunHeader header = new RunHeader(run);
         final List<LabeledText> headerLines = new ArrayList<>(variants());
         headerLines.addAll(JvmSummary.of(run));
+        JvmSummary.ownSettings(run).forEach(headerLines::add);
         headerLines.addAll(header.lines());
         final List<DocumentTable> tables = new ArrayList<>();
         for (final List<Scenario> scenarios : scenariosBySuite(evaluation)) {

@@ -8,6 +8,7 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.HostDescription;
+import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
@@ -154,22 +155,18 @@ final class RunHeader {
     }
 
     private String jdks() {
-        final String manifestJdks = Stream.concat(
+        final Stream<String> declared = Stream.concat(
                         Stream.of(manifest.jvm()),
                         manifest.comparison().variants().stream().map(Variant::jvm))
-                .map(jvm -> valueOrEmpty(jvm, "javaVersion"))
+                .map(jvm -> valueOrEmpty(jvm, "javaVersion"));
+        final Stream<String> measured = forks().stream()
+                .flatMap(fork -> fork.result().stream())
+                .map(JmhResult::jdkVersion)
+                .sorted();
+        final String jdk = Stream.concat(declared, measured)
                 .filter(version -> !version.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(" and "));
-        final String jdk = manifestJdks.isEmpty()
-                ? run.rows().stream()
-                        .flatMap(row -> row.forks().stream())
-                        .flatMap(fork -> fork.result().stream())
-                        .map(result -> result.jdkVersion())
-                        .filter(version -> !version.isEmpty())
-                        .distinct()
-                        .collect(Collectors.joining(" and "))
-                : manifestJdks;
         return jdk.isEmpty() ? "" : "JDK " + jdk;
     }
 

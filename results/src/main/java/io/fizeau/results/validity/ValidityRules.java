@@ -10,6 +10,7 @@ import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -168,15 +169,15 @@ final class ValidityRules {
      */
     private static Stream<Finding> checkSameJvm(final Run run, final Row row) {
         return row.successfulForks().stream()
-                .filter(fork -> !fork.note("clientJvm").isEmpty()
-                        && !fork.note("serverJvm").isEmpty())
-                .filter(fork -> !fork.note("clientJvm").equals(fork.note("serverJvm")))
+                .filter(fork -> !fork.note(JvmDescription.CLIENT_NOTE).isEmpty()
+                        && !fork.note(JvmDescription.SERVER_NOTE).isEmpty())
+                .filter(fork -> !fork.note(JvmDescription.CLIENT_NOTE).equals(fork.note(JvmDescription.SERVER_NOTE)))
                 .map(fork -> Finding.invalid(
                         FindingKind.JVM_MISMATCH,
                         "JVMs differ",
                         "client and server ran on different JVMs: {client} and {server}",
-                        fork.note("clientJvm"),
-                        fork.note("serverJvm")))
+                        fork.note(JvmDescription.CLIENT_NOTE),
+                        fork.note(JvmDescription.SERVER_NOTE)))
                 .distinct();
     }
 

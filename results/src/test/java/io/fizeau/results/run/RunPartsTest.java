@@ -56,7 +56,7 @@ class RunPartsTest {
         assertThat(parts.completeCount()).isEqualTo(3);
         assertThat(merged.complete()).isTrue();
         assertThat(merged.startedAt()).isEqualTo("2026-01-01T00:00:00Z");
-        assertThat(merged.rounds()).isEqualTo(new RoundCounts(6, 6));
+        assertThat(merged.rounds()).isEqualTo(new RoundCounts(6, 6, 0));
         assertThat(merged.forks()).extracting(ForkEntry::index).containsExactly(0, 1, 2, 3, 4, 5);
         assertThat(merged.forks()).extracting(ForkEntry::round).containsExactly(0, 1, 2, 3, 4, 5);
         assertThat(merged.forks().get(3).file()).isEqualTo("parts/1/20260101T000000Z-run/jmh/001.json");
@@ -145,7 +145,7 @@ class RunPartsTest {
         Run merged = RunReader.read(run);
 
         assertThat(merged.manifest().complete()).isEqualTo(isComplete);
-        assertThat(merged.manifest().rounds()).isEqualTo(new RoundCounts(6, 6));
+        assertThat(merged.manifest().rounds()).isEqualTo(new RoundCounts(6, 6, 1));
         assertThat(merged.manifest().stopping().orElseThrow().state()).isEqualTo(StoppingState.TIME_LIMIT);
         assertThat(merged.rows())
                 .hasSize(6)
@@ -164,6 +164,24 @@ class RunPartsTest {
         Run merged = RunReader.read(run);
 
         assertThat(merged.rows()).map(row -> Validity.of(merged, row).isValid()).containsExactly(true, false);
+    }
+
+    @Test
+    void shouldKeepOnlyWhatTheJvmsOfAllPartsShare() {
+        for (int part = 0; part < 2; part++) {
+            RunFolderBuilder builder = new RunFolderBuilder(run.resolve("parts/" + part + "/run"));
+            builder.manifest()
+                    .withObject("/jvm")
+                    .put("collector", part == 0 ? "G1" : "Z")
+                    .put("arguments", "-Da=1 -Db=" + part);
+            builder.useVariant("a").closed(0, "tcp-nio", 8000).write();
+        }
+
+        Manifest merged = RunReader.read(run).manifest();
+
+        assertThat(merged.jvm())
+                .isEqualTo(Map.of("javaVersion", "17.0.15", "arguments", "-Da=1"))
+                .isEqualTo(merged.comparison().variants().get(0).jvm());
     }
 
     @Test

@@ -63,6 +63,17 @@ public final class JvmManifest {
         addCollector(metadata);
     }
 
+    /**
+     * Returns the note with which a fork describes a JVM, such as {@code 17.0.9 G1 heap 512m}.
+     *
+     * @param collector one of {@link #COLLECTORS}; any other text stands for an unknown collector.
+     */
+    public static String note(final String version, final String collector, final long maxHeapBytes) {
+        final String name = collector.equals("Z") ? "ZGC" : collector;
+        return version + ' ' + (COLLECTORS.contains(collector) ? name : "unknown GC") + " heap " + (maxHeapBytes >> 20)
+                + 'm';
+    }
+
     /** Adds the entry {@code collector}, which is derived from the entries {@code flag.<name>}. */
     public static void addCollector(final Map<String, String> manifest) {
         manifest.put(

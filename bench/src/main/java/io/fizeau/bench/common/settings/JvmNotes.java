@@ -46,7 +46,14 @@ public final class JvmNotes {
 
     /** Returns the version, the collector and the heap size of this JVM. */
     public static String jvm() {
-        return System.getProperty("java.version") + ' ' + collectorAndHeap();
+        final String collector = JvmManifest.COLLECTORS.stream()
+                .filter(name -> flag("Use" + name + "GC").equals("true"))
+                .findFirst()
+                .orElse("");
+        // Runtime.maxMemory() excludes a survivor space, so it differs from -Xmx.
+        final String maxHeap = flag("MaxHeapSize");
+        final long heapBytes = maxHeap.isEmpty() ? Runtime.getRuntime().maxMemory() : Long.parseLong(maxHeap);
+        return JvmManifest.note(System.getProperty("java.version"), collector, heapBytes);
     }
 
     private static Map<String, String> read() {
@@ -64,18 +71,6 @@ public final class JvmNotes {
                             .toList()));
         }
         return notes;
-    }
-
-    private static String collectorAndHeap() {
-        final String collector = JvmManifest.COLLECTORS.stream()
-                .filter(name -> flag("Use" + name + "GC").equals("true"))
-                .findFirst()
-                .map(name -> name.equals("Z") ? "ZGC" : name)
-                .orElse("unknown GC");
-        // Runtime.maxMemory() excludes a survivor space, so it differs from -Xmx.
-        final String maxHeap = flag("MaxHeapSize");
-        final long heapBytes = maxHeap.isEmpty() ? Runtime.getRuntime().maxMemory() : Long.parseLong(maxHeap);
-        return collector + " heap " + (heapBytes >> 20) + 'm';
     }
 
     /** Returns the value of a HotSpot flag; empty if this JVM does not have it. */

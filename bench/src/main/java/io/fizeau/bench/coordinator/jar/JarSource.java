@@ -15,7 +15,7 @@ import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.ForkJvm;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
-import io.fizeau.bench.coordinator.runfolder.VariantEntry;
+import io.fizeau.bench.coordinator.runfolder.VariantEntries;
 import io.fizeau.bench.coordinator.source.BenchmarkSource;
 import io.fizeau.bench.coordinator.source.CodeHash;
 import io.fizeau.bench.coordinator.source.ForkProfiler;
@@ -29,6 +29,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Variant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -249,7 +250,7 @@ public final class JarSource implements BenchmarkSource {
         };
     }
 
-    private VariantEntry entry(final JarCatalog catalog) {
+    private Variant entry(final JarCatalog catalog) {
         final JarVariant variant = catalog.variant();
         try {
             final BuildInfo build = new BuildInfo(
@@ -260,7 +261,7 @@ public final class JarSource implements BenchmarkSource {
                             ? BuildInfo.sha256(variant.code().get(0))
                             : "",
                     Map.of("jmh", catalog.jmhVersion()));
-            return VariantEntry.of(variant.definition(), codeHash(variant), build, List.of());
+            return VariantEntries.of(variant.definition(), codeHash(variant), build, List.of());
         } catch (final IOException e) {
             throw unchecked(e);
         }

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.runfolder;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.run.BuildFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,6 +14,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -167,6 +169,17 @@ public record BuildInfo(
         private static GitState unknown(final String reason) {
             return new GitState(HostFiles.UNAVAILABLE + reason, HostFiles.UNAVAILABLE + reason);
         }
+    }
+
+    /** Returns the flat form that {@code results} uses. */
+    public Map<String, String> fields() {
+        final Map<String, String> fields = new LinkedHashMap<>();
+        fields.put(VERSION_KEY, version);
+        fields.put("gitCommit", gitCommit);
+        fields.put("gitDirty", gitDirty);
+        fields.put("jarSha256", jarSha256);
+        dependencies.forEach((library, value) -> fields.put(BuildFields.DEPENDENCY_PREFIX + library, value));
+        return Collections.unmodifiableMap(fields);
     }
 
     /** Returns a copy that states no library versions, for a variant that replaces some. */

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -159,6 +160,28 @@ public final class ForkJvm {
         return flags;
     }
 
+    /** Returns a key that is equal for forks whose JVMs have the same executable and flags. */
+    static List<String> identity(final BenchmarkParams params) {
+        return Stream.concat(Stream.of(params.getJvm()), JmhJson.normalize(params).getJvmArgs().stream())
+                .filter(argument -> !argument.startsWith("-Dfizeau."))
+                .toList();
+    }
+
+    /** Returns whether JVM options can change an entry of {@link JvmManifest}, other than the collector. */
+    static boolean dependsOnOptions(final String name) {
+        return name.startsWith("flag.") || name.equals(JvmDescription.ARGUMENTS_KEY) || name.equals("heapMaxBytes");
+    }
+
+    /** Returns the note {@code clientJvm} for a result of {@link #describe}; empty if the JVM did not print its flags. */
+    static Optional<String> note(final Map<String, String> metadata) {
+        return Optional.ofNullable(metadata.get("flag.MaxHeapSize"))
+                .filter(heapBytes -> heapBytes.matches("\\d{1,18}"))
+                .map(heapBytes -> JvmManifest.note(
+                        metadata.getOrDefault("javaVersion", ""),
+                        metadata.getOrDefault("collector", ""),
+                        Long.parseLong(heapBytes)));
+    }
+
     static Map<String, String> describe(final BenchmarkParams params) {
         final Map<String, String> metadata = new LinkedHashMap<>();
         metadata.put("executable", params.getJvm());
@@ -180,7 +203,7 @@ public final class ForkJvm {
 
     /** Adds all arguments, and separately those that are not defaults of the harness. */
     static void addArguments(final Map<String, String> metadata, final Collection<String> arguments) {
-        metadata.put("arguments", String.join(" ", arguments));
+        metadata.put(JvmDescription.ARGUMENTS_KEY, String.join(" ", arguments));
         final List<String> options = arguments.stream()
                 .filter(argument -> !BenchmarkJvm.isDefault(argument))
                 .toList();
@@ -189,13 +212,20 @@ public final class ForkJvm {
         }
     }
 
-    /** Adds the garbage collector, the heap settings and all non-default flags. */
+    /** Adds the garbage collector, the heap settings, all non-default flags, and separately those from the environment. */
     static void addFlags(final Map<String, String> metadata, final List<String> lines) {
+        final List<String> fromEnvironment = new ArrayList<>();
         parseFlags(lines).forEach((name, flag) -> {
             if (ALWAYS_RECORDED_FLAGS.contains(name) || !flag.origin().startsWith("default")) {
                 metadata.put("flag." + name, flag.value());
             }
+            if (flag.origin().startsWith("environment")) {
+                fromEnvironment.add(name + '=' + flag.value());
+            }
         });
+        if (!fromEnvironment.isEmpty()) {
+            metadata.put(JvmDescription.ENVIRONMENT_KEY, String.join(" ", fromEnvironment));
+        }
         JvmManifest.addCollector(metadata);
     }
 

@@ -8,6 +8,7 @@ import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.run.ManifestHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -134,10 +135,10 @@ public final class RemoteManifest {
     }
 
     /** Returns the entries of the run manifest for the manifests of the hosts, in the order of {@code --hosts}. */
-    static List<HostEntry> entries(final List<String> manifests) {
-        final List<HostEntry> entries = new ArrayList<>();
+    static List<ManifestHost> entries(final List<String> manifests) {
+        final List<ManifestHost> entries = new ArrayList<>();
         for (final String manifest : manifests) {
-            entries.add(new HostEntry(
+            entries.add(new ManifestHost(
                     role(entries.size()),
                     valueAt(manifest, "/name"),
                     valueAt(manifest, "/address"),

@@ -1,8 +1,13 @@
 package io.fizeau.bench.coordinator.runfolder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.fizeau.results.run.ManifestHost;
+import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.run.StoppingStatus;
+import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The content of {@code manifest.json}: the host, the build, the requested experiment and the outcome of each fork. The
- * record components are the JSON keys. The reader is in {@code results} and depends only on the file format. Immutable.
+ * record components are the JSON keys. {@code results} reads it into a {@link io.fizeau.results.run.Manifest},
+ * which shares the records of its parts. Immutable.
  *
- * @param schema {@link #SCHEMA}.
+ * @param schema {@link io.fizeau.results.run.Manifest#SCHEMA}.
  * @param label the user's name for the run.
  * @param complete false if the run was interrupted.
  * @param incompleteReason the reason, or empty.
@@ -23,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param commandLine the command-line arguments.
  * @param build the build that ran.
  * @param host the host metadata; see {@link io.fizeau.bench.common.host.HostManifest}.
- * @param jvm the JVM metadata of the forks.
- * @param server the JVM metadata that the server process reported, or the reason why it is unknown.
+ * @param jvm the JVM metadata that all forks of the first variant share.
+ * @param server the same for their server processes, or the reason why it is unknown.
  * @param impairment the emulated impairments, or {@code none}.
  * @param rounds the round counts and the seed of their order.
  * @param transports the measured transports and their guarantees.
@@ -55,19 +61,16 @@ public record RunManifest(
         Map<String, String> jvm,
         Map<String, String> server,
         String impairment,
-        RoundsEntry rounds,
-        List<MeasuredTransportEntry> transports,
-        List<SkippedEntry> skipped,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HostEntry> hosts,
+        RoundCounts rounds,
+        List<ManifestTransport> transports,
+        List<SkippedTransport> skipped,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ManifestHost> hosts,
         List<ManifestForkEntry> forks,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StoppingStatus stopping,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SweepEntry sweep,
         String baseline,
         RunChecks checks,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<VariantEntry> variants,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Variant> variants,
         Map<String, List<String>> order,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> selectedParams,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SuiteDescriptor> suites) {
-    /** The format version. It is incremented when a change would break existing readers. */
-    public static final String SCHEMA = "fizeau.manifest/3";
-}
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SuiteDescriptor> suites) {}

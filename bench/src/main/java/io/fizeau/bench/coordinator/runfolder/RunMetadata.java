@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.runfolder;
 
+import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.Variant;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,7 @@ public record RunMetadata(
         List<String> commandLine,
         BuildInfo build,
         Map<String, String> host,
-        List<MeasuredTransportEntry> transports,
+        List<ManifestTransport> transports,
         List<String> hostManifests,
-        List<VariantEntry> variants,
+        List<Variant> variants,
         RunChecks checks) {}

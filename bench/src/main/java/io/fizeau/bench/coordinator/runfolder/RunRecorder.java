@@ -8,8 +8,12 @@ import io.fizeau.bench.engine.RunWriter;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.JvmDescription;
+import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -44,10 +48,11 @@ public final class RunRecorder implements RunWriter {
     private final List<SuiteDescriptor> descriptors;
     private final Map<PlannedRow, List<BenchmarkResult>> results = new LinkedHashMap<>();
     private final List<ManifestForkEntry> forks = new ArrayList<>();
-    private final List<SkippedEntry> skipped = new ArrayList<>();
-    /** The metadata of the client's and the server's JVM, by variant. */
-    private final Map<String, Map<String, String>> clientJvmByVariant = new HashMap<>();
+    private final List<SkippedTransport> skipped = new ArrayList<>();
+    /** The metadata of each distinct JVM of the forks, by variant and {@link ForkJvm#identity}. */
+    private final Map<String, Map<List<String>, Map<String, String>>> clientJvms = new HashMap<>();
 
+    /** The metadata of one server of each variant, because only the first is queried. */
     private final Map<String, Map<String, String>> serverJvmByVariant = new HashMap<>();
 
     private int plannedRounds;
@@ -80,7 +85,7 @@ public final class RunRecorder implements RunWriter {
                 : Suites.descriptors(schedule.rows().stream()
                         .collect(Collectors.toMap(PlannedRow::benchmark, PlannedRow::params, (first, other) -> first)));
         this.plannedRounds = schedule.rounds();
-        omissions.forEach((spec, reason) -> skipped.add(new SkippedEntry(spec, reason)));
+        omissions.forEach((spec, reason) -> skipped.add(new SkippedTransport(spec, reason)));
         metadata.hostManifests().stream()
                 .skip(1)
                 .forEach(remoteManifest -> tryWrite(() -> folder.writeRemoteManifest(remoteManifest)));
@@ -95,7 +100,7 @@ public final class RunRecorder implements RunWriter {
                 folder, plan.schedule(), rows.baseline(), plan.selectedParams(), rows.skipped(), metadata);
         // These entries keep a later gate from passing.
         rows.uncompared()
-                .forEach((benchmark, reason) -> recorder.skipped.add(new SkippedEntry(benchmark, reason, true)));
+                .forEach((benchmark, reason) -> recorder.skipped.add(new SkippedTransport(benchmark, reason, true)));
         return recorder;
     }
 
@@ -137,8 +142,13 @@ public final class RunRecorder implements RunWriter {
     public void add(final PlannedRow row, final int round, final int orderInRound, final ForkOutcome outcome) {
         final int index = forks.size();
         final RunResult result = outcome.result();
+        final Map<String, String> notes = new LinkedHashMap<>(outcome.notes());
         if (result != null) {
-            clientJvmByVariant.computeIfAbsent(row.variant(), variant -> ForkJvm.describe(result.getParams()));
+            final Map<String, String> jvm = clientJvms
+                    .computeIfAbsent(row.variant(), variant -> new HashMap<>())
+                    .computeIfAbsent(ForkJvm.identity(result.getParams()), any -> ForkJvm.describe(result.getParams()));
+            // The fork of a user's jar does not describe its JVM.
+            ForkJvm.note(jvm).ifPresent(note -> notes.putIfAbsent(JvmDescription.CLIENT_NOTE, note));
         }
         final boolean isStored = result != null && tryWrite(() -> folder.writeFork(index, result));
         if (!outcome.serverMetadata().isEmpty()) {
@@ -155,7 +165,7 @@ public final class RunRecorder implements RunWriter {
                 outcome.isOk() && !isStored ? "its results are lost: " + writeError : outcome.reason(),
                 outcome.startedAt().toString(),
                 outcome.endedAt().toString(),
-                outcome.notes(),
+                notes,
                 outcome.findings()));
         tryWrite(this::writeInterimManifest);
         tryWrite(() -> folder.redactHistograms(index));
@@ -195,7 +205,7 @@ public final class RunRecorder implements RunWriter {
 
     @Override
     public void abandon(final PlannedRow row, final String reason) {
-        skipped.add(new SkippedEntry(row.name(), row.scenarioLabel() + " failed repeatedly: " + reason));
+        skipped.add(new SkippedTransport(row.name(), row.scenarioLabel() + " failed repeatedly: " + reason));
     }
 
     /** Records the current state of a sweep. The state is written to the manifest with the next fork. */
@@ -221,16 +231,26 @@ public final class RunRecorder implements RunWriter {
         tryWrite(() -> writeManifest(isComplete, reason));
     }
 
+    /** Returns what all forks of a variant share, so that their order has no effect. */
     private Map<String, String> clientJvm(final String variant) {
-        return clientJvmByVariant.getOrDefault(variant, Map.of());
+        return clientJvms.getOrDefault(variant, Map.of()).values().stream()
+                .reduce(JvmDescription::sharedEntries)
+                .orElse(Map.of());
     }
 
+    /** A server has the options of its fork. If these differ between forks, one server's options are not those of all. */
     private Map<String, String> serverJvm(final String variant) {
         if (metadata.topology().equals(JarRows.TOPOLOGY)) {
             return Map.of();
         }
-        return serverJvmByVariant.getOrDefault(
-                variant, Map.of("server", "unavailable: no server process reported its metadata"));
+        final Map<String, String> server = new LinkedHashMap<>(serverJvmByVariant.getOrDefault(
+                variant, Map.of("server", "unavailable: no server process reported its metadata")));
+        if (clientJvms.getOrDefault(variant, Map.of()).size() > 1) {
+            final boolean isCollectorShared = clientJvm(variant).containsKey("collector");
+            server.keySet()
+                    .removeIf(name -> name.equals("collector") ? !isCollectorShared : ForkJvm.dependsOnOptions(name));
+        }
+        return server;
     }
 
     private void writeInterimManifest() {
@@ -241,7 +261,7 @@ public final class RunRecorder implements RunWriter {
         final String firstVariant =
                 metadata.variants().isEmpty() ? "" : metadata.variants().get(0).name();
         folder.writeManifest(new RunManifest(
-                RunManifest.SCHEMA,
+                Manifest.SCHEMA,
                 metadata.label(),
                 isComplete,
                 reason,
@@ -255,7 +275,7 @@ public final class RunRecorder implements RunWriter {
                 clientJvm(firstVariant),
                 serverJvm(firstVariant),
                 metadata.impairment(),
-                new RoundsEntry(plannedRounds, finishedRounds, schedule.seed()),
+                new RoundCounts(plannedRounds, finishedRounds, schedule.seed()),
                 metadata.transports(),
                 List.copyOf(skipped),
                 RemoteManifest.entries(metadata.hostManifests()),

@@ -84,7 +84,7 @@ public final class BuildQueryMain {
     }
 
     /**
-     * Returns the fields of a {@link io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry}, except for the TCK
+     * Returns the fields of a {@link io.fizeau.results.run.ManifestTransport}, except for the TCK
      * result.
      */
     public static Map<String, Object> transport(final ConfiguredTransport transport) {
@@ -105,7 +105,7 @@ public final class BuildQueryMain {
      *
      * @param loader the class loader that finds the transport.
      * @param onTest receives the name of each finished test.
-     * @return the fields of {@link io.fizeau.bench.coordinator.runfolder.TckEntry}.
+     * @return the fields of {@link io.fizeau.results.run.TckOutcome}.
      * @throws TransportException if the TCK cannot run.
      */
     static Map<String, Object> runTck(final String spec, final ClassLoader loader, final Consumer<String> onTest) {

@@ -3,8 +3,6 @@ package io.fizeau.bench.coordinator.runner;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
-import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
-import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
@@ -12,6 +10,8 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.TckOutcome;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
      * @param skipTck true to use only cached results.
      * @param pluginNames the transports and layers that the plug-ins of the user provide.
      */
-    List<MeasuredTransportEntry> transportEntries(
+    List<ManifestTransport> transportEntries(
             final BuildInfo build,
             final Path cacheDirectory,
             final boolean skipTck,
@@ -79,8 +79,8 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
                 variant.build().isEmpty() && launch.plugins().equals(PluginLoader.currentPropertyValue())
                         ? new TckResults(tckCache, progress, shutdown)
                         : new TckResults(tckCache, progress, shutdown, this::runTck);
-        final Function<ConfiguredTransport, TckEntry> tck = skipTck ? tckResults::cachedResult : tckResults::getOrRun;
-        final List<MeasuredTransportEntry> entries = new ArrayList<>();
+        final Function<ConfiguredTransport, TckOutcome> tck = skipTck ? tckResults::cachedResult : tckResults::getOrRun;
+        final List<ManifestTransport> entries = new ArrayList<>();
         transportMetadata.forEach((spec, metadata) -> {
             final ConfiguredTransport transport = registry.resolve(spec);
             entries.add(TransportEntries.of(
@@ -89,7 +89,7 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
                     metadata,
                     TckResults.isRequired(transport, pluginNames, hasOtherLibraries())
                             ? tck.apply(transport)
-                            : TckEntry.NOT_APPLICABLE,
+                            : TckOutcome.NOT_APPLICABLE,
                     pluginNames));
         });
         return entries;
@@ -120,10 +120,10 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
         return !launch.swap().libraries().isEmpty();
     }
 
-    private TckEntry runTck(final String spec, final Consumer<String> onTest) {
+    private TckOutcome runTck(final String spec, final Consumer<String> onTest) {
         return JSON.convertValue(
                 query(variant.build(), launch).execute(TCK_TIMEOUT_S, onTest, List.of(BuildQueryMain.TCK_QUERY, spec)),
-                TckEntry.class);
+                TckOutcome.class);
     }
 
     private static BuildQuery query(final String build, final ForkLaunch launch) {

@@ -19,12 +19,11 @@ import io.fizeau.bench.coordinator.plan.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
-import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.coordinator.runfolder.RunRedaction;
-import io.fizeau.bench.coordinator.runfolder.VariantEntry;
+import io.fizeau.bench.coordinator.runfolder.VariantEntries;
 import io.fizeau.bench.coordinator.source.ForkProfiler;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.coordinator.source.Testbed;
@@ -32,6 +31,8 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.Variant;
 import io.fizeau.transports.link.LinkControlServer;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,12 +103,13 @@ final class SuiteTestbed implements Testbed {
                 .map(file -> new CdsArchive(file, BenchProperties.read().classPath()))
                 .filter(archive -> prepare(archive, progress));
         final BuildInfo ownBuild = BuildInfo.read(context.settings().home());
-        final List<VariantEntry> entries = new ArrayList<>();
-        final Map<String, MeasuredTransportEntry> transports = new LinkedHashMap<>();
+        BuildInfo firstBuild = ownBuild;
+        final List<Variant> entries = new ArrayList<>();
+        final Map<String, ManifestTransport> transports = new LinkedHashMap<>();
         for (final PlannedVariant variant : experiment.variants()) {
             final Deployment deployment = deployment(variant.name());
             final BuildInfo build = variants.buildInfo(variant, ownBuild);
-            final List<MeasuredTransportEntry> variantTransports = deployment.transportEntries(
+            final List<ManifestTransport> variantTransports = deployment.transportEntries(
                     build,
                     context.settings().cacheDirectory().resolve("tck"),
                     experiment.get(SKIP_TCK),
@@ -116,7 +118,8 @@ final class SuiteTestbed implements Testbed {
                     shutdown);
             variantTransports.forEach(entry -> transports.putIfAbsent(entry.spec(), entry));
             if (variant.isNamed()) {
-                entries.add(VariantEntry.of(variant, deployment.launch().codeHash(), build, variantTransports));
+                firstBuild = entries.isEmpty() ? build : firstBuild;
+                entries.add(VariantEntries.of(variant, deployment.launch().codeHash(), build, variantTransports));
             }
         }
         return new RunMetadata(
@@ -126,7 +129,7 @@ final class SuiteTestbed implements Testbed {
                 isLoopback() ? "LOOPBACK" : "NETWORK",
                 linkRequirements.describe(rows.link()),
                 storedCommandLine(),
-                entries.isEmpty() ? ownBuild : entries.get(0).build(),
+                firstBuild,
                 HostManifest.read(),
                 List.copyOf(transports.values()),
                 plan.server().hosts(),

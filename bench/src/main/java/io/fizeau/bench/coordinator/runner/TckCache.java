@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.runner;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
-import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
@@ -11,6 +10,7 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.simple.SimpleTransportAdapter;
+import io.fizeau.results.run.TckOutcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,21 +39,21 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
         this(directory, Transports.installed(), BuildInfo.currentJarSha256());
     }
 
-    Optional<TckEntry> find(final String spec) {
+    Optional<TckOutcome> find(final String spec) {
         final Path file = file(spec);
         if (!isCacheable() || !Files.isReadable(file)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(JSON.readValue(Files.readString(file), TckEntry.class))
-                    .filter(TckEntry::isPassed);
+            return Optional.of(JSON.readValue(Files.readString(file), TckOutcome.class))
+                    .filter(TckOutcome::isPassed);
         } catch (final IOException e) {
             return Optional.empty();
         }
     }
 
     /** Stores a result if it is a pass, and otherwise removes the transport's entry. */
-    public void store(final String spec, final TckEntry result) {
+    public void store(final String spec, final TckOutcome result) {
         if (!isCacheable()) {
             return;
         }

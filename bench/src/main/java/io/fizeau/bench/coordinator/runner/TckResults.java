@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
-import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.core.cluster.ConfiguredCluster;
@@ -10,6 +9,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.tck.TckReport;
 import io.fizeau.core.tck.TckRunner;
+import io.fizeau.results.run.TckOutcome;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -54,28 +54,28 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
     }
 
     /** Returns the TCK result of a transport. Runs the TCK unless the result is cached. */
-    public TckEntry getOrRun(final ConfiguredTransport transport) {
+    public TckOutcome getOrRun(final ConfiguredTransport transport) {
         final String spec = checkedSpec(transport);
 
-        final Optional<TckEntry> cachedResult = cache.find(spec);
+        final Optional<TckOutcome> cachedResult = cache.find(spec);
         if (cachedResult.isPresent()) {
             return cachedResult.get();
         }
         if (shutdown.isRequested()) {
-            return TckEntry.notRun("interrupted");
+            return TckOutcome.notRun("interrupted");
         }
         final String title = "conformance tests of " + ServerSpecs.client(ConfiguredCluster.transportOf(transport));
         progress.onStep(title + ", once per build");
-        final TckEntry result;
+        final TckOutcome result;
         final int[] finishedTests = new int[1];
         try {
             result = shutdown.runInterruptibly(() -> executor.run(
                     spec, test -> progress.onDetail(title + ": test " + ++finishedTests[0] + ", " + test)));
         } catch (final TransportException e) {
-            return TckEntry.notRun(String.valueOf(e.getMessage()));
+            return TckOutcome.notRun(String.valueOf(e.getMessage()));
         }
         if (shutdown.isRequested()) {
-            return TckEntry.notRun("interrupted");
+            return TckOutcome.notRun("interrupted");
         }
         cache.store(spec, result);
         progress.onMessage(title + ": " + result.verdict() + ", " + result.passed() + " passed, "
@@ -85,8 +85,8 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
     }
 
     /** Returns the cached result of a transport, or a {@code NOT_RUN} result for {@code --skip-tck}. */
-    public TckEntry cachedResult(final ConfiguredTransport transport) {
-        return cache.find(checkedSpec(transport)).orElseGet(() -> TckEntry.notRun("--skip-tck was given"));
+    public TckOutcome cachedResult(final ConfiguredTransport transport) {
+        return cache.find(checkedSpec(transport)).orElseGet(() -> TckOutcome.notRun("--skip-tck was given"));
     }
 
     /** Returns the spec that the TCK checks. The history of each fork checks a consensus protocol instead. */
@@ -95,11 +95,11 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
     }
 
     /** Converts a TCK report to its manifest entry. */
-    public static TckEntry toEntry(final TckReport report) {
-        return JSON.convertValue(BuildQueryMain.tckFields(report), TckEntry.class);
+    public static TckOutcome toEntry(final TckReport report) {
+        return JSON.convertValue(BuildQueryMain.tckFields(report), TckOutcome.class);
     }
 
-    private static TckEntry run(final String spec, final Consumer<String> onTest) {
+    private static TckOutcome run(final String spec, final Consumer<String> onTest) {
         return toEntry(TckRunner.run(
                 spec, Thread.currentThread().getContextClassLoader(), outcome -> onTest.accept(outcome.name())));
     }
@@ -112,6 +112,6 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
          * @param onTest receives the name of each finished test.
          * @throws TransportException if the TCK cannot run.
          */
-        TckEntry run(String spec, Consumer<String> onTest);
+        TckOutcome run(String spec, Consumer<String> onTest);
     }
 }

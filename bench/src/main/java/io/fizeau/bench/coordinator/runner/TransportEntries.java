@@ -2,10 +2,10 @@ package io.fizeau.bench.coordinator.runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
-import io.fizeau.bench.coordinator.runfolder.MeasuredTransportEntry;
-import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.TckOutcome;
 import io.fizeau.transports.http.HttpClientOptions;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,22 +25,24 @@ final class TransportEntries {
      * @param tckResult the TCK result of that build.
      * @param pluginNames the transports and layers that the plug-ins of the user provide.
      */
-    static MeasuredTransportEntry of(
+    static ManifestTransport of(
             final Transports registry,
             final ConfiguredTransport transport,
             final Map<String, Object> metadata,
-            final TckEntry tckResult,
+            final TckOutcome tckResult,
             final Set<String> pluginNames) {
         final Map<String, Object> fields = new LinkedHashMap<>(metadata);
         fields.put("tck", tckResult);
         fields.put("plugin", usesPlugin(transport, pluginNames));
-        registry.baselineOf(transport)
-                .ifPresent(baseline -> fields.put("baseSpec", baseline.spec().text()));
+        fields.put(
+                "baseSpec",
+                registry.baselineOf(transport)
+                        .map(baseline -> baseline.spec().text())
+                        .orElse(""));
         fields.put("serverOptions", ServerSpecs.optionNames(transport.transport()));
-        if (transport.transport().options().contains(HttpClientOptions.URL)) {
-            fields.put("titleOption", HttpClientOptions.URL.name());
-        }
-        return JSON.convertValue(fields, MeasuredTransportEntry.class);
+        final boolean hasUrl = transport.transport().options().contains(HttpClientOptions.URL);
+        fields.put("titleOption", hasUrl ? HttpClientOptions.URL.name() : "");
+        return JSON.convertValue(fields, ManifestTransport.class);
     }
 
     /** Returns whether the transport or one of its layers has one of the names. */

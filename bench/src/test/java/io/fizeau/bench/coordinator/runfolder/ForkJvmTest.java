@@ -23,4 +23,17 @@ class ForkJvmTest {
         assertThat(JvmDescription.of(metadata).options()).containsExactly("-XX:+UseZGC", "-Da=b");
         assertThat(metadata).containsEntry("arguments", String.join(" ", arguments));
     }
+
+    @Test
+    void shouldListTheFlagsThatTheEnvironmentSets() {
+        Map<String, String> metadata = new HashMap<>();
+
+        ForkJvm.addFlags(
+                metadata,
+                List.of(
+                        "  intx TieredStopAtLevel  = 1  {product} {environment}",
+                        "  bool UseSerialGC  = true  {product} {command line}"));
+
+        assertThat(metadata).containsEntry(JvmDescription.ENVIRONMENT_KEY, "TieredStopAtLevel=1");
+    }
 }

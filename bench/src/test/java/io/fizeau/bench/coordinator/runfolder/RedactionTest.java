@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.UserIdentity;
+import io.fizeau.results.run.ManifestHost;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -104,7 +105,7 @@ class RedactionTest {
 
     @Test
     void shouldRedactTheHostsOfAManifest() throws IOException {
-        final String json = new ObjectMapper().writeValueAsString(List.of(new HostEntry("server", "lab", "", "")));
+        final String json = new ObjectMapper().writeValueAsString(List.of(new ManifestHost("server", "lab", "", "")));
 
         assertThat(REDACTION.redactJson(json)).contains("<host>").doesNotContain("lab");
     }

@@ -7,7 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.SkippedTransport;
+import io.fizeau.results.run.TckOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +84,7 @@ class RunFolderTest {
 
     static RunManifest manifest(boolean isComplete, List<String> commandLine, Map<String, String> host) {
         return new RunManifest(
-                RunManifest.SCHEMA,
+                Manifest.SCHEMA,
                 "x",
                 isComplete,
                 "",
@@ -93,20 +98,20 @@ class RunFolderTest {
                 Map.of(),
                 Map.of(),
                 "none",
-                new RoundsEntry(6, 6, 7),
-                List.of(new MeasuredTransportEntry(
+                new RoundCounts(6, 6, 7),
+                List.of(new ManifestTransport(
                         "t",
                         "t",
                         List.of("reliable"),
                         "spinning",
                         true,
                         "",
-                        TckEntry.notRun("test"),
+                        TckOutcome.notRun("test"),
                         false,
-                        null,
+                        "",
                         List.of(),
-                        null)),
-                List.of(new SkippedEntry("u", "why")),
+                        "")),
+                List.of(new SkippedTransport("u", "why")),
                 List.of(),
                 List.of(new ManifestForkEntry(
                         0,

@@ -2,8 +2,8 @@ package io.fizeau.bench.coordinator.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.run.TckOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TckCacheTest {
-    private static final TckEntry PASSED = new TckEntry("PASSED", 70, 0, 3, "");
-    private static final TckEntry FAILED = new TckEntry("FAILED", 69, 1, 3, "shouldEcho: no answer in time");
+    private static final TckOutcome PASSED = new TckOutcome("PASSED", 70, 0, 3, "");
+    private static final TckOutcome FAILED = new TckOutcome("FAILED", 69, 1, 3, "shouldEcho: no answer in time");
 
     @TempDir
     Path directory;

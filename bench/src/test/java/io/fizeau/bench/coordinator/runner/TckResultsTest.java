@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.cli.EchoPlugin;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
-import io.fizeau.bench.coordinator.runfolder.TckEntry;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.simple.SimpleTransportAdapter;
+import io.fizeau.results.run.TckOutcome;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +50,7 @@ class TckResultsTest {
                     shutdown,
                     (spec, onTest) -> {
                         tested.add(spec);
-                        return new TckEntry("PASSED", 1, 0, 0, "");
+                        return new TckOutcome("PASSED", 1, 0, 0, "");
                     });
             for (String spec : List.of(
                     "echo?command=old", "echo?command=new", "echo?address=127.0.0.1:1", "echo?command=old&leak=true")) {

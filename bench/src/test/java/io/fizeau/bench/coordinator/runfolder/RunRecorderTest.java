@@ -1,0 +1,243 @@
+package io.fizeau.bench.coordinator.runfolder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fizeau.bench.common.settings.UserIdentity;
+import io.fizeau.bench.engine.ForkOutcome;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.Schedule;
+import io.fizeau.results.run.JvmDescription;
+import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.ManifestHost;
+import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.RoundCounts;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.run.SkippedTransport;
+import io.fizeau.results.run.TckOutcome;
+import io.fizeau.results.run.Variant;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.results.AverageTimeResult;
+import org.openjdk.jmh.results.BenchmarkResult;
+import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.ResultRole;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.IterationType;
+import org.openjdk.jmh.runner.WorkloadParams;
+import org.openjdk.jmh.runner.options.TimeValue;
+
+class RunRecorderTest {
+    private static final BuildInfo BUILD = new BuildInfo("1", "c", "false", "h", Map.of("jmh", "1.37"));
+
+    @TempDir
+    Path runs;
+
+    @Test
+    void shouldReadBackTheRecordsOfTheManifest() {
+        List<ManifestTransport> transports = List.of(
+                new ManifestTransport(
+                        "t+l",
+                        "t",
+                        List.of("reliable"),
+                        "blocking",
+                        false,
+                        "no driver",
+                        new TckOutcome("FAILED", 5, 2, 3, "shouldEcho"),
+                        true,
+                        "t",
+                        List.of("url"),
+                        "url"),
+                new ManifestTransport(
+                        "t", "t", List.of(), "spinning", true, "", TckOutcome.notRun("x"), false, "", List.of(), ""));
+        RoundCounts rounds = new RoundCounts(6, 4, Long.MAX_VALUE - 1);
+        List<SkippedTransport> skipped =
+                List.of(new SkippedTransport("u", "a"), new SkippedTransport("B.c", "b", true));
+        List<ManifestHost> hosts = List.of(new ManifestHost("client", "box", "192.0.2.1", "eth0"));
+        List<Variant> variants = List.of(new Variant(
+                "v",
+                "t",
+                "main",
+                List.of("p.jar"),
+                "21",
+                List.of("-Da=b c"),
+                "hash",
+                BUILD.fields(),
+                Map.of("collector", "G1"),
+                Map.of("collector", "Z"),
+                transports));
+        RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x");
+        folder.writeManifest(new RunManifest(
+                Manifest.SCHEMA,
+                "x",
+                true,
+                "",
+                "",
+                "",
+                "",
+                "",
+                List.of(),
+                BUILD,
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                "none",
+                rounds,
+                transports,
+                skipped,
+                hosts,
+                List.of(new ManifestForkEntry(
+                        0, 0, 0, "", "a.B.c", Map.of(), "FAILED", "", "", "", Map.of(), List.of())),
+                null,
+                null,
+                "",
+                RunChecks.DEFAULT,
+                variants,
+                Map.of(),
+                List.of(),
+                List.of()));
+
+        Run run = folder.reader().readAllForks();
+
+        Manifest manifest = run.manifest();
+        assertThat(manifest.build()).isEqualTo(BUILD.fields());
+        assertThat(manifest.rounds()).isEqualTo(rounds);
+        assertThat(manifest.transports()).isEqualTo(transports);
+        assertThat(manifest.skipped()).isEqualTo(skipped);
+        assertThat(manifest.hosts()).isEqualTo(hosts);
+        assertThat(manifest.comparison().variants()).isEqualTo(variants);
+        assertThat(manifest.comparison().uncompared()).containsExactly("B.c");
+        JsonNode json = RunReader.manifestJson(run.files());
+        assertThat(json.at("/variants/0/build")).isEqualTo(json.get("build"));
+        assertThat(json.at("/hosts/0/host").asText()).isEqualTo("box");
+        assertThat(json.at("/skipped/0").fieldNames()).toIterable().containsExactly("spec", "reason");
+        assertThat(json.at("/transports/1").fieldNames())
+                .toIterable()
+                .containsExactly("spec", "name", "guarantees", "waitStrategy", "available", "reason", "tck");
+        assertThat(json.at("/transports/1/tck").fieldNames())
+                .toIterable()
+                .containsExactly("verdict", "passed", "failed", "skipped", "detail");
+    }
+
+    @Test
+    void shouldDescribeTheSameJvmsWhicheverForkRanFirst() {
+        List<String> plain = List.of("-Da=1", "-XX:+UseSerialGC", "-Xmx64m");
+        List<String> own = List.of("-Da=1", "-XX:+UseParallelGC", "-Xmx32m", "-XX:+AlwaysPreTouch");
+
+        Run first = record(Redaction.NONE, List.of(plain, own));
+        Run second = record(Redaction.NONE, List.of(own, plain));
+
+        assertThat(first.manifest().jvm())
+                .isEqualTo(second.manifest().jvm())
+                .containsEntry(JvmDescription.OPTIONS_KEY, "-Da=1")
+                .doesNotContainKeys("collector", "flag.MaxHeapSize", "flag.AlwaysPreTouch");
+        assertThat(first.manifest().server())
+                .isEqualTo(second.manifest().server())
+                .containsOnlyKeys("javaVersion");
+        assertThat(first.rows().get(0).jvm()).isEqualTo(second.rows().get(1).jvm());
+        JvmDescription jvm = second.rows().get(0).jvm().orElseThrow();
+        assertThat(jvm.options()).isEqualTo(own);
+        assertThat(jvm.collector()).isEqualTo("Parallel GC");
+        assertThat(jvm.maxHeapBytes()).hasValue(32 << 20);
+    }
+
+    @Test
+    void shouldRedactTheOptionsOfARow() throws IOException {
+        Run run = record(
+                Redaction.of(List.of("lab"), new UserIdentity("alice", "/home/alice")),
+                List.of(List.of("-Dpeer=lab", "-Dlog=/home/alice/x")));
+
+        assertThat(run.rows().get(0).jvm().orElseThrow().options()).containsExactly("-Dpeer=<host>", "-Dlog=~/x");
+        assertThat(run.rows().get(0).serverJvm().orElseThrow().options()).containsExactly("-Dpeer=<host>", "-Dlog=~/x");
+        try (Stream<Path> files = Files.walk(run.location())) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .allSatisfy(file -> assertThat(file).content().doesNotContain("alice", "=lab"));
+        }
+    }
+
+    /** Records one row for each list of JVM options. Only the first server reports its metadata, as in a real run. */
+    private Run record(Redaction redaction, List<List<String>> optionsByRow) {
+        List<PlannedRow> rows = optionsByRow.stream()
+                .map(options -> new PlannedRow("a.B.c" + options.size(), Map.of(), "", "", 1))
+                .toList();
+        RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x", redaction);
+        RunRecorder recorder = new RunRecorder(
+                folder,
+                new Schedule(List.of(rows), 1, 1, Map.of(), Set.of(), Set.of(), Map.of()),
+                "",
+                List.of(),
+                Map.of(),
+                new RunMetadata(
+                        "x",
+                        Instant.EPOCH,
+                        "",
+                        "LOOPBACK",
+                        "none",
+                        List.of(),
+                        BUILD,
+                        Map.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        RunChecks.DEFAULT));
+        String firstOptions = String.join(" ", optionsByRow.get(0));
+        Map<String, String> server = Map.of(
+                "javaVersion", "17", "arguments", firstOptions, "collector", firstOptions, "flag.A", firstOptions);
+        for (int i = 0; i < rows.size(); i++) {
+            List<String> options = optionsByRow.get(i);
+            Map<String, String> notes =
+                    Map.of("serverJvm", "17 G1 heap 64m", "serverJvmArgs", String.join(" ", options));
+            recorder.add(
+                    rows.get(i),
+                    0,
+                    i,
+                    new ForkOutcome(
+                            result(rows.get(i), options), "", notes, List.of(), server, Instant.EPOCH, Instant.EPOCH));
+        }
+        recorder.finish(true, "");
+        return folder.reader().readAllForks();
+    }
+
+    private static RunResult result(PlannedRow row, List<String> options) {
+        IterationParams once = new IterationParams(IterationType.MEASUREMENT, 1, TimeValue.seconds(1), 1);
+        BenchmarkParams params = new BenchmarkParams(
+                row.benchmark(),
+                "",
+                true,
+                1,
+                new int[] {1},
+                List.of(),
+                1,
+                0,
+                once,
+                once,
+                Mode.AverageTime,
+                new WorkloadParams(),
+                TimeUnit.NANOSECONDS,
+                1,
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                options,
+                "17",
+                "VM",
+                "17",
+                "1.37",
+                TimeValue.NONE);
+        IterationResult iteration = new IterationResult(params, once, null);
+        iteration.addResult(new AverageTimeResult(ResultRole.PRIMARY, "", 1_000, 1_000, TimeUnit.NANOSECONDS));
+        return new RunResult(params, List.of(new BenchmarkResult(params, List.of(iteration))));
+    }
+}
