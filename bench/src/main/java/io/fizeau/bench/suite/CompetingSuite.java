@@ -4,8 +4,10 @@ import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.suite.ChartMetric;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteChart;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.LinkKind;
@@ -38,6 +40,14 @@ final class CompetingSuite extends Suite {
                         SuiteColumn.of("share", SHARE),
                         SuiteColumn.of("queueing", QUEUEING_DELAY).inAbridgedTable(),
                         SuiteColumn.of("drops", QUEUE_DROPS))
+                .chart(SuiteChart.stackedBars(
+                                "competing",
+                                "goodput",
+                                ChartMetric.of("transport", Metrics.GOODPUT),
+                                ChartMetric.of("competing TCP flow", TCP_GOODPUT))
+                        .withNote(ChartMetric.of("queueing", QUEUEING_DELAY))
+                        .withDescription("Each transport shares the bottleneck with a CUBIC flow. The rest of the"
+                                + " link's rate is idle time, headers or duplicates."))
                 .build());
     }
 

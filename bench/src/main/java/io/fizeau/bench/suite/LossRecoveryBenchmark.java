@@ -7,11 +7,13 @@ import io.fizeau.bench.fork.load.OpenLoop;
 import io.fizeau.bench.fork.recovery.LossPattern;
 import io.fizeau.bench.fork.recovery.LossPlanter;
 import io.fizeau.bench.fork.recovery.Recovery;
+import io.fizeau.bench.fork.recovery.RecoveryModel;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.SharedMemoryFallback;
+import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.WarmUpMetrics;
@@ -102,6 +104,7 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
     private BenchmarkFixture fixture;
     private OpenLoop loop;
     private LossPlanter planter;
+    private RecoveryModel model;
     private List<LossPattern> patterns;
     private int part; // the index of the current pattern
     private ForkReport partReport;
@@ -109,7 +112,7 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
 
     /** Opens client and server, and learns which packets carry a message. */
     @Setup(Level.Trial)
-    public void open() {
+    public void open(final BenchmarkParams benchmark) {
         final OpenLoopParams params = OpenLoopParams.parse(rate, "constant", 1, "auto", deadline, 0);
         patterns = Stream.of(pattern.split(",", -1)).map(LossPattern::parse).toList();
         fixture = new BenchmarkFixture(settings(params.specFor(transport), SendMode.EACH, messageBytes));
@@ -122,6 +125,12 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
             loop = fixture.client().connectOpenLoop(params);
             planter = new LossPlanter(
                     loop, link, messageBytes, fixture.network().impairment().jitterNs(), params.deadlineNs());
+            model = new RecoveryModel(
+                    Transports.installed().resolve(transport),
+                    benchmark.getJvmArgs(),
+                    fixture.network().impairment(),
+                    messageBytes,
+                    TimeUnit.SECONDS.toNanos(1) / loop.ratePerSecond());
             loop.verify(VERIFIED_MESSAGES);
             fixture.notes().recordConnection();
             beginPart(0);
@@ -183,8 +192,12 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
         }
         fixture.notes().recordThreads();
         final Recovery typical = median(recoveries, Recovery::timeNs);
+        final LossPattern current = patterns.get(part);
+        final double modelNs = model.timeNs(current, current.parsePackets(packets), (double) typical.roundTripNs())
+                .orElse(Double.NaN);
         IterationMetrics.ofCostMetrics(List.of(
                         SecondaryMetric.mean(RecoverySuite.TIME, (double) typical.timeNs()),
+                        SecondaryMetric.mean(RecoverySuite.MODEL, modelNs),
                         SecondaryMetric.mean(
                                 RecoverySuite.ROUND_TRIPS, (double) typical.timeNs() / typical.roundTripNs()),
                         SecondaryMetric.mean(

@@ -4,8 +4,10 @@ import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.recovery.LossPattern;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteChart;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.LinkKind;
@@ -16,6 +18,7 @@ import java.util.Optional;
 /** The suite of {@link LossRecoveryBenchmark}. Its metrics are those of {@link io.fizeau.bench.fork.recovery.Recovery}. */
 final class RecoverySuite extends Suite {
     static final Metric TIME = Metric.lowerIsBetter("recovery:time", "recovery time", "ns");
+    static final Metric MODEL = Metric.descriptive("recovery:model", "ns").withAggregation(Aggregation.GEOMETRIC_MEAN);
     static final Metric ROUND_TRIPS = Metric.descriptive("recovery:rtts", "ratio");
     static final Metric DELAYED = Metric.descriptive("recovery:delayed", "#");
     static final Metric EXTRA_BYTES = Metric.descriptive("recovery:extraBytes", "B");
@@ -38,14 +41,19 @@ final class RecoverySuite extends Suite {
                 .scenarioLabel("pattern", "reorder", "one packet reordered")
                 .primary(TIME)
                 .table(
-                        "Loss recovery: per planted loss; messages delayed: those that were lost or waited for it; extra bytes:"
-                                + " those beyond those of the loss-free flow, without headers.",
+                        "Loss recovery: per planted loss; model: what the default timers predict; messages delayed: those"
+                                + " that were lost or waited for it; extra bytes: those beyond those of the loss-free flow, without headers.",
                         SuiteColumn.of("added latency", TIME),
+                        SuiteColumn.of("model", MODEL),
                         SuiteColumn.of("in RTTs", ROUND_TRIPS),
                         SuiteColumn.of("messages delayed", DELAYED).inAbridgedTable(),
                         SuiteColumn.of("extra bytes", EXTRA_BYTES).inAbridgedTable(),
                         SuiteColumn.of("RTT", ROUND_TRIP),
                         SuiteColumn.of("losses", LOSSES))
+                .chart(SuiteChart.points("recovery", TIME.label(), TIME, "pattern")
+                        .withModel(MODEL)
+                        .withDescription("The latency that one planted loss adds. A built-in transport with default"
+                                + " options has a model for one lost packet, from its timers and the measured RTT."))
                 .build());
     }
 

@@ -2,6 +2,7 @@ package io.fizeau.results.report;
 
 import io.fizeau.results.document.Document;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.SuiteChart;
 import java.util.List;
 
 /**
@@ -17,6 +18,16 @@ public record ChartAxis(String label, AxisUnit unit, AxisScale scale, List<Doubl
 
     /** Returns the axis of a metric, whose values must be multiplied by its {@link #factor}. */
     static ChartAxis of(final Metric metric, final AxisScale scale) {
+        return of(metric.label(), metric, scale);
+    }
+
+    /** Returns the value axis of a declared chart. A linear one includes 0. */
+    static ChartAxis of(final SuiteChart chart, final AxisScale scale) {
+        final ChartAxis axis = of(chart.quantity(), chart.metric(), scale);
+        return scale == AxisScale.LINEAR ? new ChartAxis(axis.label, axis.unit, scale, List.of(0.0)) : axis;
+    }
+
+    private static ChartAxis of(final String label, final Metric metric, final AxisScale scale) {
         final AxisUnit unit = switch (metric.unit()) {
             case "ns", "ns/op", "ms" -> AxisUnit.TIME;
             case "1/s" -> AxisUnit.COUNT;
@@ -27,7 +38,7 @@ public record ChartAxis(String label, AxisUnit unit, AxisScale scale, List<Doubl
             default -> AxisUnit.NUMBER;
         };
         final boolean namesUnit = unit == AxisUnit.NUMBER && !metric.unit().equals("#");
-        return new ChartAxis(Document.joinNonEmpty(", ", metric.label(), namesUnit ? metric.unit() : ""), unit, scale);
+        return new ChartAxis(Document.joinNonEmpty(", ", label, namesUnit ? metric.unit() : ""), unit, scale);
     }
 
     /** Returns the factor from the unit of a metric to that of its axis. */

@@ -31,9 +31,9 @@ final class ChartJson {
         final ArrayNode lines = node.putArray("lines");
         final Map<String, Map<String, Integer>> stylesByColour = new HashMap<>();
         for (final ChartSeries series : chart.series()) {
-            // Series of one colour and kind, but with different names, get different dash patterns.
-            final Map<String, Integer> styles =
-                    stylesByColour.computeIfAbsent(series.colour() + series.kind(), key -> new HashMap<>());
+            // Series that may coincide, or have one colour and kind but different names, get different dash patterns.
+            final Map<String, Integer> styles = stylesByColour.computeIfAbsent(
+                    series.mayCoincide() ? "" : series.colour() + series.kind(), key -> new HashMap<>());
             styles.putIfAbsent(series.name(), styles.size());
             addLine(lines.addObject(), series, styles.getOrDefault(series.name(), 0));
         }

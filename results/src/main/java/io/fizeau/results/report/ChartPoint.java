@@ -41,6 +41,14 @@ public record ChartPoint(double x, double y, double min, double max, PointKind k
                 .inRow(evaluation.rowIndex(member.key()));
     }
 
+    /** Returns the table's value of a row's model. It has no range, and holds whether or not the measurement is valid. */
+    static ChartPoint ofModel(
+            final double x, final RunEvaluation evaluation, final ScenarioMember member, final Metric model) {
+        return at(x, evaluation.value(member, model).value())
+                .times(ChartAxis.factor(model))
+                .inRow(evaluation.rowIndex(member.key()));
+    }
+
     /** Returns a point without a range. */
     static ChartPoint at(final double x, final double y) {
         return new ChartPoint(x, y, y, y, PointKind.VALID, "");

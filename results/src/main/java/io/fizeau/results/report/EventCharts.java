@@ -2,72 +2,71 @@ package io.fizeau.results.report;
 
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.Document;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.EventTimeline;
+import io.fizeau.results.suite.SuiteChart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The charts of an {@link EventTimeline}, one per scenario. Stateless. */
+/** Charts of an {@link EventTimeline}. Not thread-safe, like its palette. */
 final class EventCharts {
     private static final double NS_PER_MS = 1e6;
     private static final double PERCENT = 100;
 
-    private EventCharts() {}
+    private final RunEvaluation evaluation;
+    private final Palette palette;
 
-    /** Returns the charts; those of scenarios without an event are not drawable. */
-    static List<Chart> of(
-            final EventTimeline timeline,
-            final RunEvaluation evaluation,
-            final List<Scenario> scenarios,
-            final Palette palette) {
-        return scenarios.stream()
-                .map(scenario -> chart(timeline, evaluation, scenario, palette))
-                .toList();
+    EventCharts(final RunEvaluation evaluation, final Palette palette) {
+        this.evaluation = evaluation;
+        this.palette = palette;
     }
 
-    private static Chart chart(
-            final EventTimeline timeline,
-            final RunEvaluation evaluation,
-            final Scenario scenario,
-            final Palette palette) {
+    /** Returns a line for each row, with the event as a shaded range. */
+    Chart chart(final SuiteChart chart, final String title, final Scenario scenario) {
+        final String event = chart.metrics().get(0).label();
         final List<ChartSeries> series = new ArrayList<>();
         scenario.members()
                 .forEach(member -> series.add(new ChartSeries(
-                        member.name(),
-                        palette.colour(member.name()),
-                        SeriesKind.MEASURED,
-                        points(member.row(), evaluation.validity(member).isValid()))));
+                                member.name(), palette.colour(member.name()), SeriesKind.MEASURED, points(member))
+                        .coinciding()
+                        .inRow(evaluation.rowIndex(member.key()))));
         scenario.members().stream()
-                .mapToDouble(member ->
-                        RowMetrics.value(member.row(), timeline.eventDuration()).value())
+                .mapToDouble(
+                        member -> RowMetrics.value(member.row(), chart.metric()).value())
                 .filter(Double::isFinite)
                 .findFirst()
                 .ifPresent(durationNs -> series.add(new ChartSeries(
-                        timeline.event(),
+                        event,
                         Palette.NEUTRAL,
                         SeriesKind.INTERVALS,
                         List.of(ChartPoint.at(0, Double.NaN), ChartPoint.at(durationNs / NS_PER_MS, Double.NaN)))));
         return new Chart(
-                "events",
-                scenario.fullTitle() + ": " + timeline.quantity() + '.',
-                timeline.description() + " Line: median over forks; band: min to max.",
-                new ChartAxis("time since the " + timeline.event() + " began (ms)", AxisUnit.NUMBER, AxisScale.LINEAR),
-                new ChartAxis(timeline.quantity(), AxisUnit.PERCENT, AxisScale.LINEAR),
+                chart.name(),
+                title,
+                Document.joinNonEmpty(" ", chart.description(), "Line: median over forks; band: min to max."),
+                new ChartAxis("time since the " + event + " began (ms)", AxisUnit.NUMBER, AxisScale.LINEAR),
+                new ChartAxis(chart.quantity(), AxisUnit.PERCENT, AxisScale.LINEAR, List.of(0.0, PERCENT)),
                 List.of(),
                 series);
     }
 
-    private static List<ChartPoint> points(final Row row, final boolean isValid) {
+    private List<ChartPoint> points(final ScenarioMember member) {
+        final boolean isValid = evaluation.validity(member).isValid();
         final Map<Long, ChartPoint> pointsByOffsetNs = new TreeMap<>();
-        for (final RowMetric bin : RowMetrics.of(row)) {
+        for (final RowMetric bin : RowMetrics.of(member.row())) {
             EventTimeline.offsetNs(bin.id())
                     .ifPresent(offsetNs -> pointsByOffsetNs.put(
                             offsetNs,
-                            ChartPoint.of(offsetNs / NS_PER_MS, RowMetrics.value(row, bin.metric()), isValid, "")
+                            ChartPoint.of(
+                                            offsetNs / NS_PER_MS,
+                                            RowMetrics.value(member.row(), bin.metric()),
+                                            isValid,
+                                            "")
                                     .times(PERCENT)));
         }
         return List.copyOf(pointsByOffsetNs.values());

@@ -213,7 +213,8 @@ final class LoadCharts {
                         metric.apply(line.getValue().get(0)).metric().id(),
                         line.getValue().stream()
                                 .map(load -> load.toChartPoint(metric.apply(load)))
-                                .toList()))
+                                .toList(),
+                        false))
                 .toList();
     }
 }

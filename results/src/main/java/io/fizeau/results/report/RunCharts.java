@@ -4,8 +4,6 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.suite.EventTimeline;
-import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.table.SweepCurve;
 import io.fizeau.results.table.SweepTable;
 import java.util.ArrayList;
@@ -69,29 +67,24 @@ public final class RunCharts {
         final List<ChartGroup> groups = new ArrayList<>();
         evaluation.scenarios().stream()
                 .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
-                .forEach((suite, scenarios) -> groups.addAll(ofSuite(evaluation, suite, scenarios, palette)));
+                .values()
+                .forEach(scenarios -> groups.addAll(ofSuite(evaluation, scenarios, palette)));
         return groups;
     }
 
-    /** Returns a suite's trends over its scenarios, its table as charts, and the charts that it declares. */
+    /** Returns the charts that a suite declares, its trend, and its table as charts. */
     private static List<ChartGroup> ofSuite(
-            final RunEvaluation evaluation,
-            final SuiteDescriptor suite,
-            final List<Scenario> scenarios,
-            final Palette palette) {
+            final RunEvaluation evaluation, final List<Scenario> scenarios, final Palette palette) {
         final List<ChartGroup> groups = new ArrayList<>();
         final boolean hasScoreCharts = ScoreCharts.isCharted(
                 evaluation, scenarios.get(0).members().get(0).row());
         if (!hasScoreCharts) {
-            groups.add(ChartGroup.open(TrendCharts.of(evaluation, scenarios, palette)));
+            groups.add(ChartGroup.open(new SuiteCharts(evaluation, palette).of(scenarios)));
         }
         scenarios.stream()
                 .filter(scenario ->
                         !hasScoreCharts || !scenario.comparedParameter().isEmpty())
                 .forEach(scenario -> groups.add(RatioCharts.of(evaluation, scenario, palette)));
-        for (final EventTimeline timeline : suite.timelines()) {
-            groups.add(ChartGroup.open(EventCharts.of(timeline, evaluation, scenarios, palette)));
-        }
         return groups;
     }
 

@@ -5,55 +5,110 @@ import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Document;
-import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.SuiteChart;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/**
- * Charts of a suite's lead metric against the numeric parameter in which its scenarios differ most, such as the message size, the
- * load or the packet loss. Stateless.
- */
+/** Charts of a metric against a numeric parameter, such as the message size or the packet loss. Not thread-safe, like its palette. */
 final class TrendCharts {
     private static final String IMPAIR = "impair";
-    private static final double NS_PER_MS = 1e6;
     private static final double MIN_LOG_RANGE = 10;
 
-    private TrendCharts() {}
+    private final RunEvaluation evaluation;
+    private final Palette palette;
 
-    /** Returns a chart for each set of scenarios that differ only in that parameter. All scenarios belong to one suite. */
-    static List<Chart> of(final RunEvaluation evaluation, final List<Scenario> scenarios, final Palette palette) {
-        return scenarios.stream()
-                .flatMap(scenario -> scenario.labels().keySet().stream())
-                .distinct()
-                .max(Comparator.comparingInt(
-                        parameter -> positions(scenarios, parameter).size()))
-                .stream()
-                .flatMap(parameter -> scenarios.stream()
-                        .filter(scenario -> Double.isFinite(position(scenario, parameter)))
-                        .collect(Collectors.groupingBy(
-                                scenario -> title(evaluation, scenario, parameter),
-                                LinkedHashMap::new,
-                                Collectors.toList()))
-                        .entrySet()
-                        .stream()
-                        .filter(group -> positions(group.getValue(), parameter).size() > 1)
-                        .map(group -> chart(evaluation, group.getKey(), group.getValue(), parameter, palette)))
-                .toList();
+    TrendCharts(final RunEvaluation evaluation, final Palette palette) {
+        this.evaluation = evaluation;
+        this.palette = palette;
     }
 
-    private static String title(final RunEvaluation evaluation, final Scenario scenario, final String parameter) {
-        return Document.joinNonEmpty(
-                        ", ",
-                        scenario.suite().title(),
-                        parameter.equals(IMPAIR)
-                                ? LinkCharts.titleWithoutLoss(scenario)
-                                : scenario.titleWithout(parameter))
-                + ": " + evaluation.leadMetric(scenario).label() + " vs. " + axisLabel(parameter) + '.';
+    /** Returns the parameter that has the most numeric values in the scenarios. */
+    static Optional<String> mostVariedParameter(final List<Scenario> scenarios) {
+        return scenarios.stream()
+                .flatMap(scenario -> scenario.labels().keySet().stream())
+                .filter(parameter -> !parameter.isEmpty())
+                .distinct()
+                .max(Comparator.comparingInt(
+                        parameter -> positions(scenarios, parameter).size()));
+    }
+
+    /** Returns the title of a scenario without what the axis of a parameter shows. */
+    static String titleWithout(final Scenario scenario, final String parameter) {
+        return parameter.equals(IMPAIR) ? LinkCharts.titleWithoutLoss(scenario) : scenario.titleWithout(parameter);
+    }
+
+    /**
+     * Returns the chart of scenarios that differ only in its parameter, or empty unless that has several numeric values.
+     *
+     * @param subject the title up to the name of the parameter.
+     */
+    Optional<Chart> chart(final SuiteChart chart, final String subject, final List<Scenario> scenarios) {
+        final String parameter = chart.parameter();
+        final List<Double> positions = positions(scenarios, parameter);
+        if (positions.size() < 2) {
+            return Optional.empty();
+        }
+        final AxisScale scale = chart.linear() ? AxisScale.LINEAR : scale(positions);
+        final Map<String, Map<Double, ScenarioMember>> membersByName = new LinkedHashMap<>();
+        for (final Scenario scenario : scenarios) {
+            final double position = position(scenario, parameter);
+            if (Double.isFinite(position)) {
+                final double x = scale == AxisScale.NAMES ? positions.indexOf(position) : position;
+                scenario.members()
+                        .forEach(member -> membersByName
+                                .computeIfAbsent(member.name(), name -> new TreeMap<>())
+                                .put(x, member));
+            }
+        }
+        final List<ChartSeries> series = new ArrayList<>();
+        membersByName.forEach((name, members) -> series.addAll(series(chart, name, members)));
+        return Optional.of(new Chart(
+                chart.name(),
+                subject + " vs. " + axisLabel(parameter) + '.',
+                Document.joinNonEmpty(
+                        " ", chart.description(), "Point: the value in the table; band: min to max over forks."),
+                new ChartAxis(axisLabel(parameter), AxisUnit.NUMBER, scale),
+                ChartAxis.of(chart, chart.linear() ? AxisScale.LINEAR : AxisScale.fitting(series)),
+                scale == AxisScale.NAMES ? positions.stream().map(Csv::number).toList() : List.of(),
+                series));
+    }
+
+    /** Returns the line of a row name, and that of its model if it has one. */
+    private List<ChartSeries> series(
+            final SuiteChart chart, final String name, final Map<Double, ScenarioMember> members) {
+        final Metric model = chart.model();
+        final List<ChartPoint> points = new ArrayList<>();
+        final List<ChartPoint> predictions = new ArrayList<>();
+        members.forEach((x, member) -> {
+            points.add(ChartPoint.of(x, evaluation, member, chart.metric()));
+            if (model != null) {
+                predictions.add(ChartPoint.ofModel(x, evaluation, member, model));
+            }
+        });
+        final String colour = palette.colour(name);
+        final ChartSeries measured =
+                new ChartSeries(name, colour, SeriesKind.MEASURED, points).withMetric(chart.metric());
+        return model == null || predictions.stream().noneMatch(point -> Double.isFinite(point.y()))
+                ? List.of(measured)
+                : List.of(
+                        measured,
+                        new ChartSeries(name + ": model", colour, SeriesKind.MODEL, predictions).withMetric(model));
+    }
+
+    /** Such parameters usually grow geometrically, which only equal spacing can combine with 0. */
+    private static AxisScale scale(final List<Double> positions) {
+        if (positions.get(0) <= 0) {
+            return AxisScale.NAMES;
+        }
+        return positions.get(positions.size() - 1) / positions.get(0) >= MIN_LOG_RANGE
+                ? AxisScale.LOG
+                : AxisScale.LINEAR;
     }
 
     private static String axisLabel(final String parameter) {
@@ -81,64 +136,5 @@ final class TrendCharts {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    private static Chart chart(
-            final RunEvaluation evaluation,
-            final String title,
-            final List<Scenario> scenarios,
-            final String parameter,
-            final Palette palette) {
-        final Metric metric = evaluation.leadMetric(scenarios.get(0));
-        final List<Double> positions = positions(scenarios, parameter);
-        // Such parameters usually grow geometrically, which only equal spacing can combine with 0.
-        final AxisScale scale = positions.get(0) <= 0
-                ? AxisScale.NAMES
-                : positions.get(positions.size() - 1) / positions.get(0) >= MIN_LOG_RANGE
-                        ? AxisScale.LOG
-                        : AxisScale.LINEAR;
-        final Map<String, Map<Double, ChartPoint>> pointsByName = new LinkedHashMap<>();
-        for (final Scenario scenario : scenarios) {
-            final double position = position(scenario, parameter);
-            final double x = scale == AxisScale.NAMES ? positions.indexOf(position) : position;
-            for (final ScenarioMember member : scenario.members()) {
-                pointsByName
-                        .computeIfAbsent(member.name(), name -> new TreeMap<>())
-                        .put(
-                                x,
-                                point(
-                                        x,
-                                        evaluation.value(member, metric),
-                                        evaluation.validity(member).isValid()));
-            }
-        }
-        return new Chart(
-                "trend",
-                title,
-                "Point: the value in the table; band: min to max over forks.",
-                new ChartAxis(axisLabel(parameter), AxisUnit.NUMBER, scale),
-                yAxis(metric),
-                scale == AxisScale.NAMES ? positions.stream().map(Csv::number).toList() : List.of(),
-                pointsByName.entrySet().stream()
-                        .map(line -> new ChartSeries(
-                                line.getKey(),
-                                palette.colour(line.getKey()),
-                                SeriesKind.MEASURED,
-                                List.copyOf(line.getValue().values())))
-                        .toList());
-    }
-
-    private static ChartPoint point(final double x, final MetricValue value, final boolean isValid) {
-        return ChartPoint.of(x, value, isValid, "").times(value.metric().unit().equals("ms") ? NS_PER_MS : 1);
-    }
-
-    private static ChartAxis yAxis(final Metric metric) {
-        return switch (metric.unit()) {
-            case "ns", "ns/op", "ms" -> new ChartAxis(metric.label(), AxisUnit.TIME, AxisScale.LOG);
-            case "1/s" -> new ChartAxis(metric.label(), AxisUnit.COUNT, AxisScale.LOG);
-            default ->
-                new ChartAxis(
-                        Document.joinNonEmpty(", ", metric.label(), metric.unit()), AxisUnit.NUMBER, AxisScale.LOG);
-        };
     }
 }

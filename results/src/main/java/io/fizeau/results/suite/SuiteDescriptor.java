@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * @param columns the columns of the full table. Primary metrics without a column get one before these columns.
  * @param legend a sentence or two that explain the columns.
  * @param totals the sums over all forks that the result states below its tables.
- * @param timelines the metrics that the report draws around an event.
+ * @param charts the charts that the report draws besides those of every suite; at most {@value #MAX_CHARTS}.
  */
 public record SuiteDescriptor(
         String label,
@@ -53,7 +53,9 @@ public record SuiteDescriptor(
         List<SuiteColumn> columns,
         String legend,
         List<SuiteTotal> totals,
-        List<EventTimeline> timelines) {
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<SuiteChart> charts) {
 
     /** The name of the JMH parameter that holds a transport spec. */
     public static final String TRANSPORT = "transport";
@@ -61,10 +63,14 @@ public record SuiteDescriptor(
     /** The value that switches off a parameter whose effect is measured. */
     public static final String NONE = "none";
 
+    /** The most charts that a suite can declare. */
+    public static final int MAX_CHARTS = 16;
+
     /**
      * Copies the lists.
      *
-     * @throws IllegalArgumentException if there is no primary metric, or one of them cannot get a verdict.
+     * @throws IllegalArgumentException if there is no primary metric, one of them cannot get a verdict, or there are too
+     *     many charts.
      */
     public SuiteDescriptor {
         Stream.of(label, benchmark, title, loop, comparedParameter, defaultBaseline, legend)
@@ -75,7 +81,11 @@ public record SuiteDescriptor(
         primaryMetrics = List.copyOf(primaryMetrics);
         columns = List.copyOf(columns);
         totals = List.copyOf(totals);
-        timelines = List.copyOf(timelines);
+        charts = List.copyOf(charts);
+        if (charts.size() > MAX_CHARTS) {
+            throw new IllegalArgumentException(
+                    "suite " + label + " declares " + charts.size() + " charts, but the limit is " + MAX_CHARTS);
+        }
         if (primaryMetrics.isEmpty()) {
             throw new IllegalArgumentException("suite " + label + " declares no primary metric");
         }
@@ -170,7 +180,7 @@ public record SuiteDescriptor(
         private List<SuiteColumn> columns = List.of();
         private String legend = "";
         private final List<SuiteTotal> totals = new ArrayList<>();
-        private final List<EventTimeline> timelines = new ArrayList<>();
+        private final List<SuiteChart> charts = new ArrayList<>();
 
         private DescriptorBuilder(final String label, final String benchmark, final String title) {
             this.label = label;
@@ -240,9 +250,9 @@ public record SuiteDescriptor(
             return this;
         }
 
-        /** Adds a timeline. */
-        public DescriptorBuilder timeline(final EventTimeline timeline) {
-            timelines.add(timeline);
+        /** Adds a chart. */
+        public DescriptorBuilder chart(final SuiteChart chart) {
+            charts.add(chart);
             return this;
         }
 
@@ -264,7 +274,7 @@ public record SuiteDescriptor(
                     columns,
                     legend,
                     totals,
-                    timelines);
+                    charts);
         }
     }
 }

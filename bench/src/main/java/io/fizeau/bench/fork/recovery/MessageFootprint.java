@@ -17,7 +17,7 @@ record MessageFootprint(int messageBytes, int dataBytes, int packets, boolean ha
     static final int MAX_HEADER_BYTES = 128;
 
     /** QUIC's minimum datagram size. A shorter packet that is long enough for its message has no second fragment. */
-    private static final int MIN_FULL_PACKET_BYTES = 1200;
+    static final int MIN_FULL_PACKET_BYTES = 1200;
 
     /** By how much the fragments of full size may differ. */
     private static final int FRAGMENT_SLACK_BYTES = 16;

@@ -48,6 +48,8 @@ class RecoveryRunIT {
         // RFC 9002: the time threshold of 9/8 RTT, and the PTO of RTT + 1 ms + the max_ack_delay of 25 ms.
         assertThat(value("quic", "gap", "recovery:time")).isCloseTo(22.5e6, withinPercentage(10));
         assertThat(value("quic", "tail", "recovery:time")).isCloseTo(46e6, withinPercentage(10));
+        assertThat(value("quic?streams=32", "tail", "recovery:model"))
+                .isEqualTo(value("quic?streams=32", "tail", "recovery:rtt") + 26e6);
         assertThat(folder().resolve("report.html")).content().contains("Recovery from one loss", "response delivered");
         assertThat(fork("quic", "gap").note("sharedFork")).isIn("gap,tail", "tail,gap");
         assertThat(fork("quic", "gap").latencies().sequence()).hasSizeGreaterThan(30);

@@ -8,6 +8,7 @@ import io.fizeau.bench.suite.Topology;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteChart;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
@@ -20,6 +21,10 @@ public final class BalancingSuites implements SuiteProvider {
     /** The mean time from the intended send time of a request to its response. */
     static final Metric MEAN_RESPONSE_TIME = Metric.lowerIsBetter("balancing:mean", "mean response time", "ns");
 
+    /** What the queueing model predicts for it. */
+    private static final Metric EXPECTED_RESPONSE_TIME =
+            Metric.descriptive("balancing:expected", "ns").withAggregation(Aggregation.GEOMETRIC_MEAN);
+
     private static final SuiteDescriptor BALANCING = SuiteDescriptor.builder(
                     "balancing", "BalancingBenchmark", "Balancing")
             .compares("policy")
@@ -30,14 +35,17 @@ public final class BalancingSuites implements SuiteProvider {
                             + " service times; copies: requests that a second server received; moved: requests sent to another"
                             + " server after a failure.",
                     SuiteColumn.of("mean", MEAN_RESPONSE_TIME),
-                    SuiteColumn.of(
-                            "model",
-                            Metric.descriptive("balancing:expected", "ns").withAggregation(Aggregation.GEOMETRIC_MEAN)),
+                    SuiteColumn.of("model", EXPECTED_RESPONSE_TIME),
                     SuiteColumn.of(Metrics.P50),
                     SuiteColumn.of(Metrics.P99),
                     SuiteColumn.of("copies", Metrics.fraction("balancing:copies")),
                     SuiteColumn.of("moved", Metric.descriptive("balancing:moved", "#")),
                     SuiteColumn.of("lost", Metrics.total("balancing:lost")))
+            .chart(SuiteChart.trend("balancing", MEAN_RESPONSE_TIME.label(), MEAN_RESPONSE_TIME, "load")
+                    .withModel(EXPECTED_RESPONSE_TIME)
+                    .withDescription("Load is the servers' utilization without duplicates, and the time includes the"
+                            + " service time. The model is a FIFO queue per server, with the same arrivals, choices and"
+                            + " service times."))
             .build();
 
     private static final SuiteDescriptor CACHING = SuiteDescriptor.builder("caching", "CachingBenchmark", "Caching")

@@ -6,8 +6,9 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
 import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.suite.EventTimeline;
+import io.fizeau.results.suite.ChartMetric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteChart;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.suite.SuiteTotal;
@@ -63,12 +64,9 @@ public final class ConsensusSuites implements SuiteProvider {
                     SuiteColumn.of("faults", ClusterMetrics.FAULTS),
                     SuiteColumn.of("linearizable", ClusterMetrics.CHECKED_COMMANDS))
             .total(new SuiteTotal("history", ClusterMetrics.CHECKED_COMMANDS, "Linearizable: {} commands checked."))
-            .timeline(
-                    new EventTimeline(
-                            "availability",
-                            "fault",
-                            ClusterMetrics.FAULT_TIME,
-                            "The commands that got a response within half an election timeout, by intended send time. The fault also hits the commands that are in flight at 0."))
+            .chart(SuiteChart.event("availability", "availability", ChartMetric.of("fault", ClusterMetrics.FAULT_TIME))
+                    .withDescription("The commands that got a response within half an election timeout, by intended"
+                            + " send time. The fault also hits the commands that are in flight at 0."))
             .build();
 
     @Override

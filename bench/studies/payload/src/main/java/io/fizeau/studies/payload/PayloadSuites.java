@@ -8,6 +8,7 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteChart;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
@@ -31,6 +32,9 @@ public final class PayloadSuites implements SuiteProvider {
     static final Metric BREAK_EVEN = Metric.higherIsBetter("compression:breakEven", "break-even bandwidth", "Mbit/s")
             .withFloor(1)
             .withZeroText("never");
+
+    /** The {@link #BREAK_EVEN} that the speed of the compressor predicts. */
+    private static final Metric PREDICTED_BREAK_EVEN = Metric.descriptive("compression:predictedBreakEven", "Mbit/s");
 
     /** Payload bytes per byte on the link. */
     static final Metric COMPRESSION_RATIO = Metric.higherIsBetter("compression:ratio", "compression ratio", "B/B");
@@ -64,8 +68,12 @@ public final class PayloadSuites implements SuiteProvider {
                     SuiteColumn.of("size ratio", COMPRESSION_RATIO),
                     SuiteColumn.of("compress", COMPRESS_TIME),
                     SuiteColumn.of("decompress", DECOMPRESS_TIME),
-                    SuiteColumn.of("model (stream)", Metric.descriptive("compression:predictedBreakEven", "Mbit/s")),
+                    SuiteColumn.of("model (stream)", PREDICTED_BREAK_EVEN),
                     SuiteColumn.of("model (latency)", Metric.descriptive("compression:latencyBreakEven", "Mbit/s")))
+            .chart(SuiteChart.points("compression", BREAK_EVEN.label(), BREAK_EVEN, "data")
+                    .withModel(PREDICTED_BREAK_EVEN)
+                    .withDescription("Compression increases goodput on slower links. The model follows from the slower"
+                            + " of compression and decompression."))
             .build();
 
     @Override

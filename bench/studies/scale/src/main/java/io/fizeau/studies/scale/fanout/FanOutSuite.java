@@ -13,9 +13,12 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.suite.ChartMetric;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.LoadModel;
+import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteChart;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.suite.SuiteTotal;
@@ -93,7 +96,23 @@ public final class FanOutSuite extends Suite {
                         "setup",
                         FanOutMetrics.SHARED_THREAD,
                         "With threading=caller, one thread polls all subscribers in turn, which adds latency."))
+                .chart(bySubscribers("p50 to the last subscriber", Metrics.P50))
+                .chart(bySubscribers("sender's CPU time per message", FanOutMetrics.SENDER_CPU))
+                .chart(bySubscribers("sender's bytes per message", FanOutMetrics.SENDER_BYTES))
+                .chart(SuiteChart.bars(
+                                "bad-subscriber",
+                                "delivered messages per second",
+                                new ChartMetric("healthy subscribers", FanOutMetrics.DELIVERY_RATE, "no steady rate"),
+                                ChartMetric.of("bad subscriber", FanOutMetrics.BAD_RATE))
+                        .withDescription("If both bars are short, flow control makes all wait for the slow or lossy"
+                                + " subscriber. If only its own is, it has a backlog or lost messages."))
                 .build());
+    }
+
+    private static SuiteChart bySubscribers(final String quantity, final Metric metric) {
+        return SuiteChart.trend("subscribers", quantity, metric, MultiConnectionParams.SUBSCRIBERS)
+                .withLinearAxes()
+                .withDescription("The slope is the cost of one more subscriber.");
     }
 
     @Override
