@@ -409,7 +409,7 @@
     for (let frame = event.target.closest('div'); frame !== graph; frame = frame.parentElement) frame.classList.add('zoomed');
   }));
 
-  document.querySelectorAll('.keys i').forEach(key => paint(key, 'background', key.dataset.colour));
+  document.querySelectorAll('[data-colour]').forEach(key => paint(key, 'background', key.dataset.colour));
   document.querySelectorAll('.horizontal [stroke^="#"]').forEach(path => paint(path, 'stroke', path.getAttribute('stroke')));
 
   // The chart of a metric is drawn when it is first chosen.
