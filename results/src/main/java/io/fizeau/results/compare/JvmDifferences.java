@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -32,8 +31,8 @@ final class JvmDifferences {
     /** Returns the differences by property, and then by the name of their rows. Options that both sides have are omitted. */
     static List<ManifestDifference> of(final List<RowPairing> pairings) {
         final List<Row> rows = new ArrayList<>();
-        final Map<Row, Sides> clients = new IdentityHashMap<>();
-        final Map<Row, Sides> servers = new IdentityHashMap<>();
+        final IdentityHashMap<Row, Sides> clients = new IdentityHashMap<>();
+        final IdentityHashMap<Row, Sides> servers = new IdentityHashMap<>();
         for (final RowPairing pairing : pairings) {
             final Sides client = Sides.of(pairing, Row::jvm);
             if (!client.base().isEmpty() && !client.candidate().isEmpty()) {
