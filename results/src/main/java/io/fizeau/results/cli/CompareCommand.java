@@ -1,15 +1,16 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.compare.ComparisonSide;
-import io.fizeau.results.compare.RunComparison;
-import io.fizeau.results.compare.RunComparisons;
+import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.table.MultiRunTable;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,15 +18,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Compares a baseline run with a candidate run. Each side may consist of several runs of
- * the same build.
- */
+/** Shows several runs side by side, and compares the values of each side with those of the first. */
 @Command(
         name = "compare",
         description = {
-            "Compares two runs: run folders, or JMH JSON files of any project.",
-            "A verdict needs at least two separate runs each of baseline and candidate. To compare the variants of one run, use 'fizeau show'."
+            "Compares runs, or JMH JSON files of any project. Shows each run's values and its own paired ratios side by side.",
+            "Runs of one NAME form a side, and the first side is the baseline of the others. A verdict between sides needs at least two runs of each."
         },
         footer = {
             "",
@@ -35,30 +33,19 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true)
 public final class CompareCommand implements Callable<Integer> {
     @Parameters(
-            index = "0",
-            paramLabel = "BASE",
+            arity = "1..*",
+            paramLabel = "[NAME=]RUN",
             description =
-                    "the baseline: a run folder or packed run, its name or label under --runs, a JMH JSON file, or '"
+                    "a run folder or packed run, its name or label under --runs, a JMH JSON file, a directory of these, or '"
                             + RunResolver.LATEST + "'")
-    private String base = "";
-
-    @Parameters(
-            index = "1",
-            paramLabel = "CANDIDATE",
-            description = "the run to compare with the baseline, specified in the same way as BASE")
-    private String candidate = "";
+    private List<String> arguments = new ArrayList<>();
 
     @Option(
-            names = "--more-base",
-            paramLabel = "RUN",
-            description = "another run of the baseline; may be given several times")
-    private List<String> additionalBaseRuns = new ArrayList<>();
-
-    @Option(
-            names = "--more-candidate",
-            paramLabel = "RUN",
-            description = "another run of the candidate; may be given several times")
-    private List<String> additionalCandidateRuns = new ArrayList<>();
+            names = "--baseline",
+            paramLabel = "NAME",
+            description =
+                    "within each run, compare with this variant, transport or parameter value (default: the run's baseline)")
+    private String baseline = "";
 
     @Mixin
     private ComparisonFlags comparisonFlags = new ComparisonFlags();
@@ -66,21 +53,19 @@ public final class CompareCommand implements Callable<Integer> {
     @Mixin
     private FormatOption formatOption = new FormatOption();
 
-    @Option(names = "--all", description = "show all lines of the table, including those that do not fit on a screen")
+    @Option(names = "--all", description = "list every run, metric, confidence interval and difference")
     private boolean showAll;
 
     @Option(
             names = "--force",
-            description =
-                    "compare even if the topologies differ, or if a parameter has different values in the baseline"
-                            + " and the candidate")
+            description = "compare the values of sides whose topologies, machines or parameter values differ")
     private boolean isForced;
 
     @Mixin
     private ReportOptions reportOptions = new ReportOptions();
 
     @Mixin
-    private RunsDirectoryOption runs = new RunsDirectoryOption();
+    private RunsDirectoryOption runsDirectory = new RunsDirectoryOption();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -92,51 +77,42 @@ public final class CompareCommand implements Callable<Integer> {
             OptionRules.exclude(spec, "--html", "--format", "--all");
         }
         final RunChecks checks = comparisonFlags.override(RunChecks.DEFAULT, null);
-        final List<String> readErrors = new ArrayList<>();
-        final ComparisonSide baseSide = readSide(base, additionalBaseRuns, readErrors);
-        final ComparisonSide candidateSide = readSide(candidate, additionalCandidateRuns, readErrors);
-        if (checks.failOnRegression()
-                && Stream.of(baseSide, candidateSide)
-                        .flatMap(side -> side.runs().stream())
-                        .anyMatch(run -> run.manifest().sweep().isPresent())) {
-            throw new ResultsException(
-                    "--fail-on-regression does not apply to a sweep, whose sustainable rate has no confidence interval: gate on 'fizeau run --suites openloop,throughput'");
+        final PrintWriter err = spec.commandLine().getErr();
+        final List<String> errors = new ArrayList<>();
+        final List<Map.Entry<String, Run>> runs = read(errors);
+        ConsoleMessages.printErrors(err, errors);
+        if (runs.size() < 2) {
+            if (errors.isEmpty()) {
+                throw new ResultsException("a comparison needs at least two runs; 'fizeau show' prints one");
+            }
+            return ExitStatus.BAD_INPUT;
         }
-        final RunComparison comparison = RunComparisons.of(baseSide, candidateSide, checks, isForced);
-        final List<String> errors = new ArrayList<>(readErrors);
+        final MultiRunEvaluation evaluation = MultiRunEvaluation.of(runs, baseline, checks, isForced);
+        final List<String> problems;
         if (reportOptions.isHtml()) {
-            errors.addAll(reportOptions.writeComparison(comparison, checks));
+            problems = reportOptions.writeComparison(evaluation);
         } else {
-            formatOption.print(comparison, !showAll);
-            errors.addAll(comparison.errors());
+            formatOption.print(new MultiRunTable(evaluation), !showAll);
+            problems = evaluation.errors();
+            ConsoleMessages.printNotices(err, formatOption.isText() ? List.of() : evaluation.refusals());
         }
-        ConsoleMessages.printErrors(spec.commandLine().getErr(), errors);
+        ConsoleMessages.printErrors(err, problems);
         final int gateStatus = checks.failOnRegression()
-                ? ExitStatus.of(
-                        comparison.gate(),
-                        line -> ConsoleMessages.print(spec.commandLine().getErr(), line))
+                ? ExitStatus.of(evaluation.gate(), line -> ConsoleMessages.print(err, line))
                 : ExitStatus.OK;
-        return errors.isEmpty() ? gateStatus : ExitStatus.BAD_INPUT;
+        return errors.isEmpty() && problems.isEmpty() ? gateStatus : ExitStatus.BAD_INPUT;
     }
 
-    /** Reads the runs of one side. Unreadable runs are reported and skipped; at least one must be readable. */
-    private ComparisonSide readSide(
-            final String firstRun, final List<String> additionalRuns, final List<String> readErrors) {
-        final List<Run> sideRuns = new ArrayList<>();
-        final List<String> sideErrors = new ArrayList<>();
-        Stream.concat(Stream.of(firstRun), additionalRuns.stream()).forEach(name -> {
+    /** Returns each readable run with its given name, and adds an error for each other run. */
+    private List<Map.Entry<String, Run>> read(final List<String> errors) {
+        final List<Map.Entry<String, Run>> runs = new ArrayList<>();
+        for (final RunArgument argument : runsDirectory.resolveAll(arguments)) {
             try {
-                sideRuns.add(runs.read(name));
+                runs.add(Map.entry(argument.name(), runsDirectory.read(argument.location())));
             } catch (final ResultsException e) {
-                sideErrors.add(String.valueOf(e.getMessage()));
+                errors.add(String.valueOf(e.getMessage()));
             }
-        });
-        if (sideRuns.isEmpty()) {
-            ConsoleMessages.printErrors(spec.commandLine().getErr(), readErrors);
-            ConsoleMessages.printErrors(spec.commandLine().getErr(), sideErrors.subList(1, sideErrors.size()));
-            throw new ResultsException(sideErrors.get(0));
         }
-        readErrors.addAll(sideErrors);
-        return new ComparisonSide(sideRuns.get(0).name(), sideRuns);
+        return runs;
     }
 }

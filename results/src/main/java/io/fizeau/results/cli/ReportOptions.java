@@ -1,6 +1,6 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.compare.RunComparison;
+import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.report.ComparisonReport;
@@ -9,14 +9,12 @@ import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunOutputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -54,15 +52,12 @@ final class ReportOptions {
     }
 
     /** Writes the report of a comparison, and returns one error for each input that could not be read. */
-    List<String> writeComparison(final RunComparison comparison, final RunChecks checks) {
-        final HtmlReport report = ComparisonReport.of(comparison, checks, GENERATOR);
+    List<String> writeComparison(final MultiRunEvaluation evaluation) {
+        final HtmlReport report = ComparisonReport.of(evaluation, GENERATOR);
         write(
                 report.html(),
                 "comparison.html",
-                Stream.of(comparison.base(), comparison.candidate())
-                        .flatMap(side -> side.runs().stream())
-                        .map(Run::location)
-                        .toList());
+                evaluation.runs().stream().map(run -> run.run().location()).toList());
         return report.problems();
     }
 

@@ -34,7 +34,11 @@ final class RunsDirectoryOption {
     }
 
     Run read(final String argument) {
-        final Run run = RunReader.read(resolve(argument));
+        return read(resolve(argument));
+    }
+
+    Run read(final Path location) {
+        final Run run = RunReader.read(location);
         ConsoleMessages.printErrors(spec.commandLine().getErr(), run.files().warnings());
         return run;
     }

@@ -126,7 +126,12 @@ final class ComparisonEngine {
         final ComparisonSamples samples = samples(baseline, candidate);
         final boolean isAveraged = metric.aggregation() != Aggregation.MAX && metric.aggregation() != Aggregation.SUM;
         final boolean hasRatio = isAveraged && baseline.isPositive() && candidate.isPositive();
-        final RatioEstimate ratio = hasRatio ? samples.ratio() : RatioEstimate.NONE;
+        final RatioEstimate estimate = hasRatio ? samples.ratio() : RatioEstimate.NONE;
+        // The forks of one run say nothing about the variation between runs, so their interval would be too narrow.
+        final boolean isConfounded = isConfounded(estimate);
+        final RatioEstimate ratio = isConfounded
+                ? RatioEstimate.withoutInterval(0, estimate.baseCount(), estimate.candidateCount(), estimate.ratio())
+                : estimate;
         // If the baseline went on without the candidate, both values refer to the host's speed in all the baseline's
         // rounds.
         final double hostFactor = design == ComparisonDesign.SEQUENTIAL
@@ -178,7 +183,7 @@ final class ComparisonEngine {
         return new Estimate(
                 pairing,
                 comparison,
-                hasRatio && !hasMeans
+                hasRatio && !hasMeans && !isConfounded
                         ? level -> candidate.merged(design).ratioTo(baseline.merged(design), ratio.pairs(), level)
                         : ratio::withConfidence);
     }
@@ -203,10 +208,14 @@ final class ComparisonEngine {
         return pairing.rows().map(RunRow::client).distinct().count() == 1;
     }
 
-    private Verdict preTestVerdict(final SideValues baseline, final SideValues candidate, final RatioEstimate ratio) {
-        if (design == ComparisonDesign.RUN_CONFOUNDED
+    private boolean isConfounded(final RatioEstimate ratio) {
+        return design == ComparisonDesign.RUN_CONFOUNDED
                 || (design == ComparisonDesign.RUNS
-                        && Math.min(ratio.baseCount(), ratio.candidateCount()) < Verdict.MIN_RUNS)) {
+                        && Math.min(ratio.baseCount(), ratio.candidateCount()) < Verdict.MIN_RUNS);
+    }
+
+    private Verdict preTestVerdict(final SideValues baseline, final SideValues candidate, final RatioEstimate ratio) {
+        if (isConfounded(ratio)) {
             return Verdict.RUN_CONFOUNDED;
         }
         final int rounds = isPaired()

@@ -4,7 +4,7 @@ import io.fizeau.results.run.Run;
 import java.util.List;
 
 /**
- * One side of a comparison: the baseline or the candidate.
+ * One side of a comparison: the runs that have one name.
  *
  * @param label the name in tables.
  * @param runs one or more runs of this side, made at different times.
@@ -16,10 +16,5 @@ public record ComparisonSide(String label, List<Run> runs) {
         if (runs.isEmpty()) {
             throw new IllegalArgumentException("side '" + label + "' has no run: at least one is needed");
         }
-    }
-
-    /** Returns a side that consists of one run. */
-    public static ComparisonSide of(final Run run) {
-        return new ComparisonSide(run.name(), List.of(run));
     }
 }

@@ -52,7 +52,7 @@ public final class ComparisonTable {
         return grid;
     }
 
-    /** Returns the default table of two builds or runs: one line per comparison, with its outcome in words. */
+    /** Returns the default table of two builds: one line per comparison, with its outcome in words. */
     public static Grid outcomes(
             final List<MetricComparison> comparisons, final Function<MetricComparison, String> nameFunction) {
         final Grid grid = new Grid(

@@ -131,10 +131,12 @@ public record MetricComparison(
 
     /**
      * Returns the rank test, which is reported with the t test but does not affect the verdict. It is NaN without a
-     * ratio.
+     * ratio, and for independent samples without an interval.
      */
     public RankComparison ranks() {
-        return Double.isNaN(reportedRatio()) ? new RankComparison(Double.NaN, Double.NaN) : samples.ranks();
+        return Double.isNaN(reportedRatio()) || (!samples.isPaired() && Double.isNaN(ratio.low()))
+                ? new RankComparison(Double.NaN, Double.NaN)
+                : samples.ranks();
     }
 
     /** Returns the ratio to report. It is NaN if a side is invalid, or limited by a capped buffer. */
@@ -175,6 +177,11 @@ public record MetricComparison(
     /** Returns the ratio in words, such as {@code 7% slower} or {@code 37x faster}. The ratio must be positive. */
     public String changeInWords() {
         return isUnansweredShare() ? value.text() : OutcomeText.change(metric, reportedRatio());
+    }
+
+    /** Returns the range from this ratio to another of the same metric, such as {@code 2.1x to 2.3x slower}. Both must be positive. */
+    public String changeRangeInWords(final MetricComparison other) {
+        return OutcomeText.changeRange(metric, reportedRatio(), other.reportedRatio());
     }
 
     /** Returns the verdict in a word or two: faster, slower, same, unclear, or why there was no test. */
@@ -269,7 +276,7 @@ public record MetricComparison(
                 .with("ratio_high", reportedEstimate.high())
                 .with("confidence", hasInterval() ? 1 - alpha : Double.NaN)
                 .with("pairs", ratio.pairs())
-                .with("p", verdict == Verdict.RUN_CONFOUNDED ? Double.NaN : reportedEstimate.pValue())
+                .with("p", reportedEstimate.pValue())
                 .with("threshold", metric.threshold())
                 .with("detectable", detectableEffect())
                 .with("verdict", verdict.name());

@@ -47,6 +47,9 @@ final class OutcomeText {
                         + change(metric, isLowerBetter ? interval.low() : interval.high()) + ')';
             }
             case TOO_FEW_ROUNDS -> "unclear (needs " + Verdict.MIN_ROUNDS + " rounds)";
+            case RUN_CONFOUNDED ->
+                "ratio " + comparison.ratioText()
+                        + (comparison.design() == ComparisonDesign.RUNS ? " (a side has one run with a value)" : "");
             default ->
                 comparison.reportedRatio() > 0 && metric.better() != MetricDirection.NEITHER
                         ? "unclear (" + comparison.verdict().label() + "; ratio " + comparison.ratioText() + ')'
@@ -56,8 +59,21 @@ final class OutcomeText {
 
     /** Returns a ratio in words, without its interval. */
     static String change(final Metric metric, final double ratio) {
-        final String amount = factor(ratio) >= MIN_FACTOR ? multiple(factor(ratio)) + 'x' : percent(ratio - 1) + '%';
-        return amount + ' ' + word(metric, ratio);
+        return amount(ratio) + ' ' + word(metric, ratio);
+    }
+
+    /** Returns the range of two ratios in words. */
+    static String changeRange(final Metric metric, final double first, final double second) {
+        if (!word(metric, first).equals(word(metric, second))) {
+            return change(metric, first) + " to " + change(metric, second);
+        }
+        final double near = factor(first) < factor(second) ? first : second;
+        final double far = factor(first) < factor(second) ? second : first;
+        return (amount(near).equals(amount(far)) ? "" : amount(near) + " to ") + change(metric, far);
+    }
+
+    private static String amount(final double ratio) {
+        return factor(ratio) >= MIN_FACTOR ? multiple(factor(ratio)) + 'x' : percent(ratio - 1) + '%';
     }
 
     /** Returns the amount that {@link #change} states, as a fraction: 0.07 for "7% slower", and 1 for "2.0x slower". */

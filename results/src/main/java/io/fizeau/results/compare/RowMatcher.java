@@ -27,13 +27,29 @@ import java.util.stream.Stream;
  */
 final class RowMatcher {
     private final boolean isForced;
+    private final String baseLabel;
+    private final String candidateLabel;
     private final List<RowPairing> pairings = new ArrayList<>();
-    private final List<String> errors = new ArrayList<>();
+    private final List<String> refusals = new ArrayList<>();
 
-    RowMatcher(final ComparisonSide base, final ComparisonSide candidate, final boolean isForced) {
+    RowMatcher(
+            final ComparisonSide base,
+            final ComparisonSide candidate,
+            final Map<String, Set<String>> conditions,
+            final boolean isForced) {
         this.isForced = isForced;
+        baseLabel = base.label();
+        candidateLabel = candidate.label();
+        match(byKey(base, conditions), byKey(candidate, conditions));
+    }
+
+    /**
+     * Returns the names of the conditions that occur in the keys of any run, by benchmark. A JMH file adds a condition such as the
+     * mode or JDK to its keys only if the condition has several values.
+     */
+    static Map<String, Set<String>> conditions(final List<Run> runs) {
         final Map<String, Set<String>> conditions = new HashMap<>();
-        Stream.concat(base.runs().stream(), candidate.runs().stream())
+        runs.stream()
                 .flatMap(run -> run.rows().stream())
                 .map(Row::key)
                 .forEach(key -> key.params().keySet().stream()
@@ -41,30 +57,29 @@ final class RowMatcher {
                         .forEach(name -> conditions
                                 .computeIfAbsent(key.benchmark(), benchmark -> new TreeSet<>())
                                 .add(name)));
-        match(byKey(base, conditions), byKey(candidate, conditions));
+        return conditions;
+    }
+
+    /** Returns the key of a row with the {@link #conditions} of all runs, so that the keys match. */
+    static RowKey key(final Row row, final Map<String, Set<String>> conditions) {
+        return row.keyWithConditions(conditions.getOrDefault(row.key().benchmark(), Set.of()));
     }
 
     List<RowPairing> pairings() {
         return List.copyOf(pairings);
     }
 
-    List<String> errors() {
-        return List.copyOf(errors);
+    /** Returns a sentence for each benchmark that is compared only if forced. */
+    List<String> refusals() {
+        return List.copyOf(refusals);
     }
 
-    /**
-     * Groups a side's rows by key. A JMH file adds a condition such as the mode or JDK to its keys only if the
-     * condition has several values. Conditions that any file adds are added to all keys here, so that the keys match.
-     *
-     * @param conditions the condition names that occur in any file, by benchmark.
-     */
     private static Map<RowKey, List<RunRow>> byKey(
             final ComparisonSide side, final Map<String, Set<String>> conditions) {
         final Map<RowKey, List<RunRow>> byKey = new LinkedHashMap<>();
         for (final Run run : side.runs()) {
             for (final Row row : run.rows()) {
-                final RowKey qualifiedKey =
-                        row.keyWithConditions(conditions.getOrDefault(row.key().benchmark(), Set.of()));
+                final RowKey qualifiedKey = key(row, conditions);
                 byKey.computeIfAbsent(qualifiedKey, key -> new ArrayList<>())
                         .add(new RunRow(qualifiedKey, run, row, Validity.of(run, row)));
             }
@@ -97,7 +112,7 @@ final class RowMatcher {
                         candidateRowKeys,
                         "forced: " + description);
             } else {
-                errors.add(new RowKey(benchmark, Map.of()).simpleName() + ": a parameter differs in all rows: "
+                refusals.add(new RowKey(benchmark, Map.of()).simpleName() + ": a parameter differs in all rows: "
                         + description + "; not compared (--force compares them anyway)");
             }
         }
@@ -133,7 +148,7 @@ final class RowMatcher {
     }
 
     /** Returns the parameters that are constant within each side but differ between the sides. */
-    private static Map<String, String> differingParameters(final List<RowKey> base, final List<RowKey> candidate) {
+    private Map<String, String> differingParameters(final List<RowKey> base, final List<RowKey> candidate) {
         final Map<String, String> differingParams = new TreeMap<>();
         if (base.isEmpty() || candidate.isEmpty()) {
             return differingParams;
@@ -147,8 +162,8 @@ final class RowMatcher {
             if (baseValues.size() == 1 && candidateValues.size() == 1 && !baseValues.equals(candidateValues)) {
                 differingParams.put(
                         name,
-                        displayValue(baseValues) + " in the base and " + displayValue(candidateValues)
-                                + " in the candidate");
+                        displayValue(baseValues) + " in " + baseLabel + " and " + displayValue(candidateValues) + " in "
+                                + candidateLabel);
             }
         }
         return differingParams;

@@ -1,11 +1,8 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
-import io.fizeau.results.run.ShortNames;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,14 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Compares two runs, or several runs per side. Validates the inputs, determines the design and matches the rows.
- * Stateless.
- */
-public final class RunComparisons {
+/** Compares the absolute values of two sides: determines the design and matches the rows. Stateless. */
+final class RunComparisons {
     private static final String JMH_PREFIX = "jmh.";
 
     private RunComparisons() {}
@@ -29,98 +24,69 @@ public final class RunComparisons {
     /**
      * Compares the candidate with the baseline.
      *
+     * @param conditions see {@link RowMatcher#conditions}.
      * @param options the metrics and the equivalence margin.
      * @param isForced whether to compare despite different topologies, machines or parameter values.
-     * @return the comparisons of all rows of either side, and an error for each row that could not be compared.
-     * @throws ResultsException if a run is given twice, the topologies or machines differ and the comparison is not
-     *     forced, or there is nothing to compare.
+     * @param significance the level for the family of all comparisons of these sides.
      */
-    public static RunComparison of(
+    static RunComparison of(
             final ComparisonSide base,
             final ComparisonSide candidate,
+            final Map<String, Set<String>> conditions,
             final RunChecks options,
-            final boolean isForced) {
-        if (base.label().equals(candidate.label())) {
-            final Path basePath = base.runs().get(0).location();
-            final Path candidatePath = candidate.runs().get(0).location();
-            final Map<Path, String> names = ShortNames.ofFiles(List.of(basePath, candidatePath));
-            return compare(
-                    new ComparisonSide(names.getOrDefault(basePath, base.label()), base.runs()),
-                    new ComparisonSide(names.getOrDefault(candidatePath, candidate.label()), candidate.runs()),
-                    options,
-                    isForced);
-        }
-        return compare(base, candidate, options, isForced);
-    }
-
-    private static RunComparison compare(
-            final ComparisonSide base,
-            final ComparisonSide candidate,
-            final RunChecks options,
-            final boolean isForced) {
-        final List<Run> runs =
-                Stream.concat(base.runs().stream(), candidate.runs().stream()).toList();
-        DuplicateRunDetector.check(runs);
-        checkTopology(base, candidate, isForced);
-        final List<String> errors = new ArrayList<>();
-        runs.forEach(run -> run.problems().forEach(error -> errors.add(run.location() + ": " + error)));
+            final boolean isForced,
+            final double significance) {
         final ComparisonDesign design = design(base, candidate);
-        if (design == ComparisonDesign.RUNS && !isForced) {
-            checkMachine(base, candidate);
+        final List<ManifestDifference> differences = differences(base, candidate);
+        final Optional<String> refusal = isForced ? Optional.empty() : refusal(base, candidate);
+        if (refusal.isPresent()) {
+            return new RunComparison(
+                    base, candidate, design, List.of(), differences, List.of(), List.of(refusal.get()));
         }
-        final RowMatcher matcher = new RowMatcher(base, candidate, isForced);
-        errors.addAll(matcher.errors());
+        final RowMatcher matcher = new RowMatcher(base, candidate, conditions, isForced);
         final ComparisonMetricSelector metricSelector = new ComparisonMetricSelector(matcher.pairings(), options, true);
-        final List<MetricComparison> comparisons = ComparisonEngine.compare(
-                matcher.pairings(), design, ComparisonEngine.SIGNIFICANCE, metricSelector, true);
-        errors.addAll(metricSelector.errors());
-        if (comparisons.isEmpty()) {
-            throw new ResultsException(
-                    errors.isEmpty()
-                            ? base.label() + " and " + candidate.label() + ": contain nothing that can be compared"
-                            : errors.get(0));
-        }
+        final List<MetricComparison> comparisons =
+                ComparisonEngine.compare(matcher.pairings(), design, significance, metricSelector, true);
         // A user may have interrupted a run because of what it showed.
-        final List<MetricComparison> reported =
-                runs.stream().anyMatch(run -> run.manifest().lacksRounds())
-                        ? comparisons.stream()
-                                .map(comparison -> comparison.withVerdictOf(Optional.empty()))
-                                .toList()
-                        : comparisons;
-        final List<ManifestDifference> differences = new ArrayList<>(JvmDifferences.of(matcher.pairings()));
-        differences.addAll(differences(base, candidate));
-        return new RunComparison(base, candidate, design, reported, differences, errors);
+        final List<MetricComparison> reported = Stream.concat(base.runs().stream(), candidate.runs().stream())
+                        .anyMatch(run -> run.manifest().lacksRounds())
+                ? comparisons.stream()
+                        .map(comparison -> comparison.withVerdictOf(Optional.empty()))
+                        .toList()
+                : comparisons;
+        final List<ManifestDifference> allDifferences = new ArrayList<>(JvmDifferences.of(matcher.pairings()));
+        allDifferences.addAll(differences);
+        final List<String> errors = matcher.pairings().isEmpty() ? List.of() : metricSelector.errors();
+        return new RunComparison(base, candidate, design, reported, allDifferences, errors, matcher.refusals());
     }
 
-    private static ComparisonDesign design(final ComparisonSide base, final ComparisonSide candidate) {
+    static ComparisonDesign design(final ComparisonSide base, final ComparisonSide candidate) {
         return Math.min(base.runs().size(), candidate.runs().size()) >= Verdict.MIN_RUNS
                 ? ComparisonDesign.RUNS
                 : ComparisonDesign.RUN_CONFOUNDED;
     }
 
-    private static void checkTopology(
-            final ComparisonSide base, final ComparisonSide candidate, final boolean isForced) {
-        final Set<String> baseTopologies = topologies(base);
-        final Set<String> candidateTopologies = topologies(candidate);
-        if (!isForced
-                && !baseTopologies.isEmpty()
-                && !candidateTopologies.isEmpty()
-                && !baseTopologies.equals(candidateTopologies)) {
-            throw new ResultsException("topology " + String.join(", ", baseTopologies) + " in " + base.label() + " and "
-                    + String.join(", ", candidateTopologies) + " in " + candidate.label()
-                    + ": the results are not comparable; --force compares them anyway");
-        }
+    /** Returns why the sides are not comparable. With runs as samples, different machines would confound the test. */
+    private static Optional<String> refusal(final ComparisonSide base, final ComparisonSide candidate) {
+        return mismatch("topology", RunComparisons::topologies, base, candidate)
+                .map(text -> text + ": the values are not comparable")
+                .or(() -> mismatch("machine", RunComparisons::machines, base, candidate)
+                        .filter(text -> design(base, candidate) == ComparisonDesign.RUNS)
+                        .map(text -> text + ": the machines may cause a difference in the values"))
+                .map(text -> text + "; --force compares them anyway");
     }
 
-    /** Rejects sides from different machines. With runs as samples, the machine would confound the comparison. */
-    private static void checkMachine(final ComparisonSide base, final ComparisonSide candidate) {
-        final Set<String> baseMachines = machines(base);
-        final Set<String> candidateMachines = machines(candidate);
-        if (!baseMachines.isEmpty() && !candidateMachines.isEmpty() && !baseMachines.equals(candidateMachines)) {
-            throw new ResultsException("machine " + String.join(" | ", baseMachines) + " in " + base.label() + " and "
-                    + String.join(" | ", candidateMachines) + " in " + candidate.label()
-                    + ": the machines may cause the difference; --force compares them anyway");
-        }
+    private static Optional<String> mismatch(
+            final String subject,
+            final Function<ComparisonSide, Set<String>> property,
+            final ComparisonSide base,
+            final ComparisonSide candidate) {
+        final Set<String> baseValues = property.apply(base);
+        final Set<String> candidateValues = property.apply(candidate);
+        return baseValues.isEmpty() || candidateValues.isEmpty() || baseValues.equals(candidateValues)
+                ? Optional.empty()
+                : Optional.of(subject + ' ' + String.join(" | ", baseValues) + " in " + base.label() + " and "
+                        + String.join(" | ", candidateValues) + " in " + candidate.label());
     }
 
     private static Set<String> machines(final ComparisonSide side) {

@@ -83,8 +83,7 @@ public final class RunEvaluation {
      * @throws ResultsException if the baseline or a metric is unknown. The message lists the known ones.
      */
     public static RunEvaluation of(final Run run, final String baseline, final RunChecks options) {
-        final RunEvaluation evaluation =
-                new RunEvaluation(run, baseline, options, !run.manifest().lacksRounds());
+        final RunEvaluation evaluation = withAvailableMetrics(run, baseline, options);
         // A metric that the run itself selected is valid, but has no values if its forks failed.
         if (!evaluation.metricErrors.isEmpty()
                 && !options.metrics()
@@ -92,6 +91,15 @@ public final class RunEvaluation {
             throw new ResultsException(evaluation.metricErrors.get(0));
         }
         return evaluation;
+    }
+
+    /** Compares the rows of a run by those of the selected metrics that it has; {@link #metricErrors} names the others. */
+    static RunEvaluation withAvailableMetrics(final Run run, final String baseline, final RunChecks options) {
+        return new RunEvaluation(run, baseline, options, !run.manifest().lacksRounds());
+    }
+
+    List<String> metricErrors() {
+        return metricErrors;
     }
 
     /** Tests all forks of a run in progress, for its stopping rule. */

@@ -76,12 +76,7 @@ final class ScenarioGrouper {
                         suite -> order.contains(suite.getKey()) ? order.indexOf(suite.getKey()) : order.size()))
                 .flatMap(suite -> grouper.scenariosOfSuite(suite.getKey(), suite.getValue()))
                 .toList();
-        final Set<String> knownBaselines = new LinkedHashSet<>();
-        allScenarios.forEach(scenario -> scenario.members().stream()
-                .filter(member ->
-                        !grouper.comparedValue(scenario.suite(), member.row()).isEmpty())
-                .forEach(member -> knownBaselines.addAll(
-                        List.of(grouper.comparedValue(scenario.suite(), member.row()), member.name()))));
+        final Set<String> knownBaselines = grouper.baselineNames(allScenarios);
         if (!baseline.isEmpty() && !knownBaselines.contains(baseline)) {
             throw new ResultsException("--baseline " + baseline + " is not in this run; "
                     + (knownBaselines.isEmpty()
@@ -89,6 +84,20 @@ final class ScenarioGrouper {
                             : "known: " + String.join(", ", knownBaselines)));
         }
         return allScenarios;
+    }
+
+    /** Returns whether {@link #group} accepts a baseline. */
+    static boolean hasBaseline(final Run run, final String baseline) {
+        return new ScenarioGrouper(run, "").baselineNames(group(run, "")).contains(baseline);
+    }
+
+    private Set<String> baselineNames(final List<Scenario> scenarios) {
+        final Set<String> names = new LinkedHashSet<>();
+        scenarios.forEach(scenario -> scenario.members().stream()
+                .filter(member -> !comparedValue(scenario.suite(), member.row()).isEmpty())
+                .forEach(
+                        member -> names.addAll(List.of(comparedValue(scenario.suite(), member.row()), member.name()))));
+        return names;
     }
 
     /** Returns the row's suite, or a descriptor that is derived from JMH's mode and unit. */

@@ -39,7 +39,7 @@ public enum Verdict {
     BUFFER_CAPPED("buffer capped", "the host's limit on socket buffers determines the value"),
     /** The same holds for the baseline. */
     CAPPED_BASELINE("capped baseline", "the host's limit on socket buffers determines the baseline's value"),
-    /** The sides were not interleaved, and a side has only one run. */
+    /** The sides were not interleaved, and a side has only one run. The ratio has no interval. */
     RUN_CONFOUNDED("run-confounded", "the difference may be run-to-run variation"),
     /** There is no ratio, because a value is zero or neither side has one. */
     NO_RATIO("no ratio", "a value is zero or absent"),

@@ -91,9 +91,11 @@ public final class Grid {
     public int width() {
         final int[] widths = widths();
         return Stream.concat(
-                        Stream.of(columns.stream().map(GridColumn::heading).toList()),
-                        rows.stream().filter(cells -> cells.size() > 1).map(this::alignedCells))
-                .mapToInt(cells -> align(cells, widths).length())
+                        Stream.of(headingLine(widths)),
+                        rows.stream()
+                                .filter(cells -> cells.size() > 1)
+                                .map(cells -> align(alignedCells(cells), widths)))
+                .mapToInt(String::length)
                 .max()
                 .orElseThrow();
     }
@@ -110,21 +112,46 @@ public final class Grid {
 
     private int[] widths() {
         final int[] widths = new int[columns.size()];
-        for (int i = 0; i < widths.length; i++) {
-            widths[i] = columns.get(i).heading().length();
-        }
         for (final List<String> cells : rows) {
             for (int i = 0; cells.size() > 1 && i < widths.length; i++) {
                 widths[i] = Math.max(widths[i], alignedCells(cells).get(i).length());
             }
         }
+        for (int i = 0; i < widths.length; i = headingEnd(i)) {
+            widths[headingEnd(i) - 1] += Math.max(0, columns.get(i).heading().length() - headingWidth(i, widths));
+        }
         return widths;
+    }
+
+    /** Returns the index after the last column that a heading covers. */
+    private int headingEnd(final int column) {
+        int end = column + 1;
+        while (end < columns.size()
+                && columns.get(end).isJoined()
+                && columns.get(end).heading().isEmpty()) {
+            end++;
+        }
+        return end;
+    }
+
+    private int headingWidth(final int column, final int[] widths) {
+        return Arrays.stream(widths, column, headingEnd(column)).sum() + headingEnd(column) - column - 1;
+    }
+
+    private String headingLine(final int[] widths) {
+        final StringBuilder line = new StringBuilder();
+        for (int i = 0; i < widths.length; i = headingEnd(i)) {
+            final String heading = columns.get(i).heading();
+            append(line, i, heading, Math.max(widths[i], heading.length()));
+            line.append(" ".repeat(headingWidth(i, widths) - Math.max(widths[i], heading.length())));
+        }
+        return line.toString().stripTrailing();
     }
 
     List<String> toText(final boolean isColoured) {
         final int[] widths = widths();
         final List<String> text = new ArrayList<>();
-        text.add(align(columns.stream().map(GridColumn::heading).toList(), widths));
+        text.add(headingLine(widths));
         for (int i = 0; i < rows.size(); i++) {
             final List<String> cells = rows.get(i);
             if (hasLongFirstCell(cells)) {
@@ -144,14 +171,18 @@ public final class Grid {
     private String align(final List<String> cells, final int[] widths) {
         final StringBuilder line = new StringBuilder();
         for (int i = 0; i < widths.length; i++) {
-            final GridColumn column = columns.get(i);
-            final String padding = " ".repeat(widths[i] - cells.get(i).length());
-            if (i > 0) {
-                line.append(column.isJoined() ? " " : "  ");
-            }
-            line.append(column.isLeftAligned() ? cells.get(i) + padding : padding + cells.get(i));
+            append(line, i, cells.get(i), widths[i]);
         }
         return line.toString().stripTrailing();
+    }
+
+    private void append(final StringBuilder line, final int index, final String text, final int width) {
+        final GridColumn column = columns.get(index);
+        final String padding = " ".repeat(width - text.length());
+        if (index > 0) {
+            line.append(column.isJoined() ? " " : "  ");
+        }
+        line.append(column.isLeftAligned() ? text + padding : padding + text);
     }
 
     /** Renders the grid as a Markdown table. A heading becomes a row with a bold first cell. */

@@ -4,7 +4,7 @@ package io.fizeau.results.document;
  * A column of a {@link Grid}.
  *
  * @param isJoined whether this column continues the previous column, in which case one space separates them instead of
- *     two.
+ *     two. If it has no heading, the previous heading extends over it.
  */
 public record GridColumn(String heading, boolean isLeftAligned, boolean isJoined) {
     /** Escapes the heading. */

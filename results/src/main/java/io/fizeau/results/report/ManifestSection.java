@@ -15,7 +15,7 @@ final class ManifestSection {
 
     private ManifestSection() {}
 
-    static void write(final PageBuilder page, final Run run) {
+    static void write(final PageBuilder page, final Run run, final String name) {
         if (!run.hasManifest()) {
             page.paragraph("There is no manifest, so the host, build and execution order are unknown.");
             return;
@@ -31,7 +31,7 @@ final class ManifestSection {
             return;
         }
         page.details(
-                "manifest of " + run.name() + ", " + rows.size() + " fields",
+                "manifest of " + name + ", " + rows.size() + " fields",
                 () -> page.table(List.of("field", "value"), rows));
     }
 

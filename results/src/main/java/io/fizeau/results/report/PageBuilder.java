@@ -188,7 +188,9 @@ final class PageBuilder {
 
     private void cell(
             final String openingTagContent, final String tagName, final boolean isLeftAligned, final String text) {
-        final String cssClasses = (isLeftAligned ? "l" : "") + (text.length() > MAX_UNWRAPPED_LENGTH ? " text" : "");
+        final String cssClasses = (isLeftAligned ? "l" : "")
+                + (text.startsWith("    ") ? " nested" : "")
+                + (text.length() > MAX_UNWRAPPED_LENGTH ? " text" : "");
         body.append('<').append(openingTagContent);
         if (!cssClasses.isEmpty()) {
             body.append(" class=\"").append(cssClasses.strip()).append('"');

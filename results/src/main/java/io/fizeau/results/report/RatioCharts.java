@@ -98,7 +98,7 @@ final class RatioCharts {
     }
 
     /** The ratio of a baseline is 1. An interval that has no usable bounds is not drawn; the outcome has its text. */
-    private static ChartPoint ratio(final int x, final Optional<MetricComparison> comparison, final boolean isValid) {
+    static ChartPoint ratio(final double x, final Optional<MetricComparison> comparison, final boolean isValid) {
         final double ratio = comparison.map(MetricComparison::reportedRatio).orElse(1.0);
         final PointKind kind = isValid ? PointKind.VALID : PointKind.INVALID;
         return comparison
@@ -116,7 +116,7 @@ final class RatioCharts {
     }
 
     /** Excludes the ratios of a damaged run, which a logarithmic axis cannot show. */
-    private static boolean isPlausible(final double ratio) {
+    static boolean isPlausible(final double ratio) {
         return ratio >= 1e-9 && ratio <= 1e18;
     }
 }

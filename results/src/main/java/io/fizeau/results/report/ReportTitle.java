@@ -1,6 +1,7 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.compare.RunComparison;
+import io.fizeau.results.compare.ComparisonSide;
+import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -40,9 +41,12 @@ final class ReportTitle {
                 ": ", subject(scenarios), question(names, names(evaluation, Scenario::baselines), evaluation.checks()));
     }
 
-    static String of(final RunComparison comparison, final RunChecks checks) {
-        return againstBaseline(
-                List.of(comparison.candidate().label()), comparison.base().label(), checks);
+    static String of(final MultiRunEvaluation evaluation) {
+        final List<String> sides =
+                evaluation.sides().stream().map(ComparisonSide::label).toList();
+        return sides.size() == 1
+                ? "Do the runs of " + sides.get(0) + " agree?"
+                : againstBaseline(sides.subList(1, sides.size()), sides.get(0), evaluation.checks());
     }
 
     private static String question(final List<String> names, final List<String> baselines, final RunChecks checks) {

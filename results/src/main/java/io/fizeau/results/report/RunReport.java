@@ -53,7 +53,7 @@ public final class RunReport {
         page.section("order", "Round order");
         OrderSection.write(page, evaluation, palette);
         page.section("manifest", "Manifest");
-        ManifestSection.write(page, run);
+        ManifestSection.write(page, run, run.name());
         final List<String> problems = charts.problems();
         if (!problems.isEmpty()) {
             page.section("unread", "Unreadable files");

@@ -173,9 +173,17 @@ final class OutcomeTable {
     private String title() {
         final List<String> parts = new ArrayList<>(List.of(suite.title()));
         scenarios.get(0).labels().forEach((name, label) -> parts.add(isShared(name) ? label : ""));
+        parts.addAll(sharedSettings());
+        return Document.joinNonEmpty(", ", parts.toArray(String[]::new));
+    }
+
+    /** Returns the part of the title that describes the rows, and that their {@linkplain #name names} omit. */
+    List<String> sharedSettings() {
+        final List<String> parts = new ArrayList<>();
         sharedQualifiers.forEach((name, value) -> parts.add(name + '=' + value));
         parts.add(batching());
-        return Document.joinNonEmpty(", ", parts.toArray(String[]::new));
+        parts.removeIf(String::isEmpty);
+        return parts;
     }
 
     private boolean isShared(final String label) {

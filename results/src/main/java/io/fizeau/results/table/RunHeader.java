@@ -43,6 +43,14 @@ final class RunHeader {
 
     /** Returns the first line of the default output: the machine, the JVM, the network and the duration. */
     String headline() {
+        return environment() + '.' + (duration().isEmpty() ? "" : ' ' + duration() + '.');
+    }
+
+    /** Returns the machine, the JVM and the network, and says if the run is incomplete. */
+    String environment() {
+        if (!run.hasManifest()) {
+            return incompletePrefix(manifest.incompleteReason()) + Document.joinNonEmpty(", ", "JMH results", jdks());
+        }
         final HostDescription host = HostDescription.of(manifest.host());
         final String cpus = Document.joinNonEmpty(
                 " ",
@@ -55,9 +63,7 @@ final class RunHeader {
                         ", ",
                         Document.joinNonEmpty(" ", "Fizeau", valueOrEmpty(manifest.build(), "version"), cpus),
                         jvm.isEmpty() || JvmSummary.variantsDiffer(run) ? jdks() : jvm,
-                        manifest.isJarRun() ? "" : manifest.topology().toLowerCase(Locale.ROOT))
-                + '.'
-                + (duration().isEmpty() ? "" : ' ' + duration() + '.');
+                        manifest.isJarRun() ? "" : manifest.topology().toLowerCase(Locale.ROOT));
     }
 
     private static String roundCounts(final RoundCounts rounds) {

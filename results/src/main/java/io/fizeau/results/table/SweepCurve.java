@@ -84,15 +84,19 @@ public record SweepCurve(
 
     /** Returns {@link #maxSustainedPerSecond} as text, with "at least" unless the search found the limit, or "not found". */
     public String maxRateSummary() {
-        final SweepBracket bracket = bracket();
         final double maxPerSecond = maxSustainedPerSecond();
-        final boolean isLimitFound = bracket.state().equals("FOUND")
-                && bracket.sustainedPerSecond() == maxPerSecond
+        return maxPerSecond > 0
+                ? (isLimitFound() ? "" : "at least ") + NumberFormats.rate(maxPerSecond) + "/s"
+                : "not found";
+    }
+
+    /** Returns whether the search found the limit. Otherwise the max sustained rate is a lower bound. */
+    boolean isLimitFound() {
+        final SweepBracket bracket = bracket();
+        return bracket.state().equals("FOUND")
+                && bracket.sustainedPerSecond() == maxSustainedPerSecond()
                 && !bracket.isGeneratorLimited()
                 && !partsDisagree();
-        return maxPerSecond > 0
-                ? (isLimitFound ? "" : "at least ") + NumberFormats.rate(maxPerSecond) + "/s"
-                : "not found";
     }
 
     /** Returns whether longer forks have decided a rate. */

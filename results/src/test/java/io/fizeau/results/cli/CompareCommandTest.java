@@ -25,16 +25,13 @@ class CompareCommandTest {
     private StringWriter out = new StringWriter();
     private StringWriter err = new StringWriter();
 
-    /** Runs a command. Runs beyond the second are further runs, alternately of the baseline and the candidate. */
+    /** Runs a command. The runs alternate between the sides base and new. */
     private int execute(final String command, final List<Path> runs, final String... options) {
         out = new StringWriter();
         err = new StringWriter();
         final List<String> args = new ArrayList<>(List.of(command));
         for (int i = 0; i < runs.size(); i++) {
-            if (i >= 2) {
-                args.add(i % 2 == 0 ? "--more-base" : "--more-candidate");
-            }
-            args.add(runs.get(i).toString());
+            args.add((i % 2 == 0 ? "base=" : "new=") + runs.get(i));
         }
         args.addAll(List.of(options));
         return ResultsCommand.commandLine()
@@ -92,12 +89,12 @@ class CompareCommandTest {
     }
 
     @Test
-    void shouldListWorstFirstAndFitOneScreen() {
+    void shouldListTheWorstComparisonsFirst() {
         assertThat(execute("compare", runs(2))).isZero();
         final List<String> lines = out.toString().lines().toList();
-        assertThat(lines).hasSizeLessThan(50).allMatch(line -> line.length() <= 120);
+        assertThat(lines).hasSizeLessThan(65).allMatch(line -> line.length() <= 120);
         assertThat(lines)
-                .filteredOn(line -> line.matches(".* (slower|worse) \\(.*"))
+                .filteredOn(line -> line.matches(".* (p50|p99) .* (slower|worse) \\(.*"))
                 .hasSize(14);
         assertThat(out.toString())
                 .contains("3 and 3 runs")
@@ -124,10 +121,14 @@ class CompareCommandTest {
         run("20260102T000000Z-before", 2, 1);
         run("20260103T000000Z-before-that", 3, 1);
         run("20260101T000000Z-after", 4, 1);
-        assertThat(execute("compare", List.of(Path.of("before"), Path.of("after")), "--runs", temp.toString()))
+        assertThat(execute(
+                        "compare",
+                        List.of(Path.of("before"), Path.of("after")),
+                        "--runs",
+                        temp.toString(),
+                        "--format=json"))
                 .isZero();
-        assertThat(out.toString().replaceAll("\\s+", " "))
-                .contains("20260102T000000Z-before (baseline) with 20260101T000000Z-after (candidate)");
+        assertThat(out.toString()).containsSubsequence("20260102T000000Z-before\"", "20260101T000000Z-after\"");
     }
 
     @Test
@@ -147,7 +148,7 @@ class CompareCommandTest {
     void shouldNotPassGateWithoutAnyVerdict() {
         final List<Path> runs = List.of(run("a", 1, 1), run("b", 2, 1));
         assertThat(execute("compare", runs)).isZero();
-        assertThat(out.toString()).contains("run-confounded", "allows no verdict");
+        assertThat(out.toString()).contains("allows no verdict");
         assertThat(execute("compare", runs, "--fail-on-regression")).isEqualTo(3);
         assertThat(err.toString()).startsWith("Regression gate: UNDECIDED. 0 worse, 1 undecided, 0 passed");
     }
@@ -158,7 +159,7 @@ class CompareCommandTest {
         final List<Path> many = runs(2, 1);
         final List<Path> lost = List.of(many.get(0), few.get(1), many.get(2), few.get(3));
         assertThat(execute("compare", lost)).isZero();
-        assertThat(out.toString()).contains("one side  only in the baseline: aeron-udp");
+        assertThat(out.toString()).contains("one side  only in base: aeron-udp");
         assertThat(execute("compare", lost, "--fail-on-regression", "--metric", "p50"))
                 .isEqualTo(3);
         assertThat(err.toString()).contains("Undecided: aeron-udp: p50: only the baseline has a value.");
@@ -234,14 +235,7 @@ class CompareCommandTest {
     }
 
     private int gate(final Path base, final Path moreBase, final Path candidate, final Path moreCandidate) {
-        return execute(
-                "compare",
-                List.of(base, candidate),
-                "--more-base",
-                moreBase.toString(),
-                "--more-candidate",
-                moreCandidate.toString(),
-                "--fail-on-regression");
+        return execute("compare", List.of(base, candidate, moreBase, moreCandidate), "--fail-on-regression");
     }
 
     @Test
@@ -310,19 +304,15 @@ class CompareCommandTest {
     void shouldCompareSeveralRunsAndReportUnreadableOne() throws IOException {
         final List<Path> first = List.of(run("a", 1, 1), run("b", 2, 2));
         final Path truncated = Files.writeString(temp.resolve("half.json"), "[{\"benchmark\": ");
-        final String[] more = {
-            "--more-base", run("c", 3, 1.01).toString(),
-            "--more-candidate", run("d", 4, 2.02).toString(),
-            "--metric", "p50"
-        };
+        final String[] more = {"base=" + run("c", 3, 1.01), "new=" + run("d", 4, 2.02), "--metric", "p50"};
         assertThat(execute("compare", first, more)).isZero();
-        assertThat(out.toString()).contains("2 and 2 runs, the run is the sample");
+        assertThat(out.toString()).contains("2 and 2 runs as the samples");
         final List<String> withBroken = new ArrayList<>(List.of(more));
-        withBroken.addAll(List.of("--more-base", truncated.toString()));
+        withBroken.add("base=" + truncated);
         assertThat(execute("compare", first, withBroken.toArray(String[]::new))).isEqualTo(2);
         assertThat(err.toString())
                 .isEqualTo("fizeau: " + truncated + ": is truncated: the JSON ends unexpectedly in line 1\n");
-        assertThat(out.toString()).contains("2 and 2 runs, the run is the sample");
+        assertThat(out.toString()).contains("2 and 2 runs as the samples");
     }
 
     @Test
@@ -354,24 +344,28 @@ class CompareCommandTest {
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines.get(0))
                 .contains(
-                        ",metric,unit,better,value,min,max,baseline_value,",
+                        ",metric,metric_label,lead,unit,better,value,min,max,baseline_value,",
                         ",ratio,ratio_low,ratio_high,",
                         ",verdict,");
-        assertThat(lines).hasSize(1 + 3 * 12);
-        assertThat(lines.get(1))
-                .startsWith("base-0 base-1 base-2,candidate-0 candidate-1 candidate-2,"
-                        + "RoundTripBenchmark.closed,,tcp-nio,32,,,\"{\"\"clientCpu\"\":")
-                .contains(",p50,ns,lower,")
-                .contains(",WORSE,")
-                .endsWith(",3,3,RUNS,,io.fizeau.bench.suite.RoundTripBenchmark.closed");
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("between,"))
+                .hasSize(3 * 12)
+                .first()
+                .asString()
+                .startsWith(
+                        "between,new,new 1; new 2; new 3,roundtrip,\"Round trip, 32 B\",tcp-nio,base,base 1; base 2; base 3,"
+                                + "RoundTripBenchmark.closed,,tcp-nio,32,,,\"{\"\"clientCpu\"\":")
+                .contains(",p50,p50,true,ns,lower,", ",WORSE,")
+                .containsPattern(
+                        ",3,3,RUNS,[\\d.]+ us,[\\d.]+ us,2.0x slower \\([\\d.-]+\\),,io.fizeau.bench.suite.RoundTripBenchmark.closed$");
     }
 
     @Test
     void shouldWriteNullForMissingValuesInJson() throws IOException {
         execute("compare", List.of(run("a", 1, 1), run("b", 2, 1)), "--format", "json");
         final JsonNode root = new ObjectMapper().readTree(out.toString());
-        assertThat(root.path("schema").asText()).isEqualTo("fizeau.comparison/2");
-        final JsonNode line = root.path("records").path(0);
+        assertThat(root.path("schema").asText()).isEqualTo("fizeau.comparison/3");
+        final JsonNode line = root.path("records").path(root.path("records").size() - 1);
         assertThat(line.path("verdict").asText()).isEqualTo("RUN_CONFOUNDED");
         assertThat(line.path("ratio").isNumber()).isTrue();
         assertThat(line.get("p").isNull()).isTrue();
@@ -380,7 +374,7 @@ class CompareCommandTest {
     @Test
     void shouldWriteMarkdownWithAllLines() {
         execute("compare", runs(2), "--format", "markdown", "--all");
-        assertThat(out.toString().lines().filter(line -> line.startsWith("|   ")))
+        assertThat(out.toString().lines().filter(line -> line.matches("\\|   (p50|p99|client:alloc.norm) .*")))
                 .hasSize(3 * 12);
     }
 

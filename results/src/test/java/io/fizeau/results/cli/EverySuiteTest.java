@@ -92,16 +92,16 @@ class EverySuiteTest {
     void shouldFailTheGateIfARunIsTenTimesWorse(SuiteDescriptor suite, Metric metric) {
         CliOutcome outcome = execute(
                 "compare",
-                run("base0", suite).row(suite, Map.of(), 1).write(),
-                run("candidate0", suite)
-                        .row(suite, Map.of(), tenTimesWorse(metric))
-                        .write(),
-                "--more-base",
-                run("base1", suite).row(suite, Map.of(), 1).write(),
-                "--more-candidate",
-                run("candidate1", suite)
-                        .row(suite, Map.of(), tenTimesWorse(metric))
-                        .write(),
+                "base=" + run("base0", suite).row(suite, Map.of(), 1).write(),
+                "base=" + run("base1", suite).row(suite, Map.of(), 1).write(),
+                "new="
+                        + run("candidate0", suite)
+                                .row(suite, Map.of(), tenTimesWorse(metric))
+                                .write(),
+                "new="
+                        + run("candidate1", suite)
+                                .row(suite, Map.of(), tenTimesWorse(metric))
+                                .write(),
                 "--fail-on-regression");
 
         assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);

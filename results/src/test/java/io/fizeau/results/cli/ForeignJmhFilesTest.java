@@ -44,7 +44,7 @@ class ForeignJmhFilesTest {
                         "--out",
                         page))
                 .isZero();
-        assertThat(page).content().contains("only in the baseline: B.one").contains("only in the candidate: B.two");
+        assertThat(page).content().contains("only in one.json: B.one").contains("only in two.json: B.two");
     }
 
     @Test
@@ -70,8 +70,8 @@ class ForeignJmhFilesTest {
         for (final List<Path> sides : List.of(List.of(both, one), List.of(one, both))) {
             assertThat(execute("compare", sides.get(0), sides.get(1))).isZero();
             assertThat(out.toString())
-                    .containsPattern("jmh.mode=avgt +time .*run-confounded")
-                    .containsPattern("one side +only in the (baseline|candidate): jmh.mode=thrpt\n");
+                    .containsPattern("jmh.mode=avgt +[\\d.]+ ns +[\\d.]+ ns \\([\\d.]+\\)\n")
+                    .containsPattern("jmh.mode=thrpt +(- +[\\d.]+/s|[\\d.]+/s +-)\n");
         }
     }
 
@@ -85,7 +85,7 @@ class ForeignJmhFilesTest {
         execute("show", file);
         assertThat(out.toString()).contains("\np.B.one ").contains("\nq.B.one ").contains("\nC.one ");
         execute("compare", file, file("other.json", entry("a.p.B.one", "", FORKS), entry("a.q.B.one", "", FORKS)));
-        assertThat(out.toString()).contains("\np.B.one ", "\nq.B.one ");
+        assertThat(out.toString()).contains("\n  p.B.one ", "\n  q.B.one ");
         execute("show", file, "--format", "csv");
         assertThat(out.toString()).contains(",a.p.B.one", ",a.q.B.one");
         execute("compare", file, temp.resolve("other.json"), "--format", "csv");
@@ -159,9 +159,10 @@ class ForeignJmhFilesTest {
         final Path base = file("main/jmh-result.json", entry("p.B.one", "", FORKS));
         final Path candidate = file("fix/jmh-result.json", entry("p.B.one", "", "\"rawData\": [[2.0], [2.1]]"));
         execute("compare", base, candidate);
-        assertThat(out.toString()).contains("main/jmh-result.json (baseline) with fix/jmh-result.json (candidate)");
+        assertThat(out.toString()).contains("Comparison of main/jmh-result.json, fix/jmh-result.json");
         execute("compare", base, candidate, "--format", "csv");
-        assertThat(out.toString()).contains("\nmain/jmh-result.json,fix/jmh-result.json,");
+        assertThat(out.toString())
+                .contains("\nbetween,fix/jmh-result.json,fix/jmh-result.json,,,B.one,main/jmh-result.json,");
     }
 
     @Test

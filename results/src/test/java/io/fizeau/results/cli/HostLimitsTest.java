@@ -112,7 +112,7 @@ class HostLimitsTest {
     void shouldNameDifferentWaitStrategiesOfTwoRuns() {
         Path spinning = waiting("a", "spin");
 
-        assertThat(execute("compare", spinning, waiting("b", "sleep")).out())
+        assertThat(execute("compare", spinning, waiting("b", "sleep")).out().replaceAll("\\s+", " "))
                 .contains("the wait strategies differ: client=spin in the baseline, client=sleep in the candidate");
         assertThat(execute("compare", spinning, waiting("c", "spin")).out()).doesNotContain("wait strategies");
     }

@@ -3,9 +3,8 @@ package io.fizeau.results.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.MetricComparison;
-import io.fizeau.results.compare.RunComparisons;
+import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.RowMetrics;
@@ -77,9 +76,13 @@ class OpenLoopResultsTest {
             }
             runs.add(RunReader.read(builder.write()));
         }
-        final ComparisonSide base = new ComparisonSide("base", runs.subList(0, 2));
-        final ComparisonSide candidate = new ComparisonSide("candidate", runs.subList(2, 4));
-        assertThat(RunComparisons.of(base, candidate, RunChecks.DEFAULT, false).comparisons())
+        final List<Map.Entry<String, Run>> sides = runs.stream()
+                .map(run -> Map.entry(runs.indexOf(run) < 2 ? "base" : "candidate", run))
+                .toList();
+        assertThat(MultiRunEvaluation.of(sides, "", RunChecks.DEFAULT, false)
+                        .sideComparisons()
+                        .get(0)
+                        .comparisons())
                 .filteredOn(line -> line.metric().id().equals("p99"))
                 .extracting(line -> line.verdict().name())
                 .containsOnly(expected.name());

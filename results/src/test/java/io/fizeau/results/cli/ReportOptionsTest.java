@@ -85,7 +85,7 @@ class ReportOptionsTest {
                         "compare", "--html", "20260101T000000Z-old", "20260102T000000Z-new", "--runs", temp.toString()))
                 .isZero();
 
-        assertThat(run.resolve("comparison.html")).content().contains("run-confounded");
+        assertThat(run.resolve("comparison.html")).content().contains("allows no verdict");
     }
 
     @Test

@@ -35,7 +35,7 @@ final class RunCommands {
     static List<String> names() {
         Stream<String> commands = ResultsCommand.commandLine().getSubcommands().entrySet().stream()
                 .filter(command -> command.getValue().getCommandSpec().positionalParameters().stream()
-                        .anyMatch(parameter -> Set.of("RUN", "BASE").contains(parameter.paramLabel())))
+                        .anyMatch(parameter -> Set.of("RUN", "[NAME=]RUN").contains(parameter.paramLabel())))
                 .map(Map.Entry::getKey);
         return Stream.concat(commands, Stream.of("show --html", "show --progress", "export --format=zip"))
                 .toList();

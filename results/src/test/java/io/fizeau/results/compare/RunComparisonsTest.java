@@ -58,7 +58,18 @@ class RunComparisonsTest {
 
     private static RunComparison compare(
             final ComparisonSide base, final ComparisonSide candidate, final CompareOptions options) {
-        return RunComparisons.of(base, candidate, options.comparison(), options.isForced());
+        final List<Map.Entry<String, Run>> runs = new ArrayList<>();
+        base.runs().forEach(run -> runs.add(Map.entry(base.label(), run)));
+        candidate.runs().forEach(run -> runs.add(Map.entry(candidate.label(), run)));
+        return MultiRunEvaluation.of(runs, "", options.comparison(), options.isForced())
+                .sideComparisons()
+                .get(0);
+    }
+
+    private static String refusal(final ComparisonSide base, final ComparisonSide candidate) {
+        final RunComparison comparison = compare(base, candidate, DEFAULT_OPTIONS);
+        assertThat(comparison.comparisons()).isEmpty();
+        return String.join("\n", comparison.refusals());
     }
 
     /** Compares runs that alternate between the baseline and the candidate. */
@@ -111,7 +122,7 @@ class RunComparisonsTest {
         final MetricComparison p50 = findComparison(comparison, "p50");
         assertThat(p50.verdict()).isEqualTo(Verdict.RUN_CONFOUNDED);
         assertThat(p50.ratio().ratio()).isCloseTo(2, within(0.1));
-        assertThat(p50.ratio().low()).isLessThan(2);
+        assertThat(p50.ratio().low()).isNaN();
     }
 
     @Test
@@ -196,9 +207,7 @@ class RunComparisonsTest {
         final Path one = plainJmhFile("a.json", "parse", "avgt", "ns/op", 2000);
         final Path threads = plainJmhFile("b.json", "parse", "avgt", "ns/op", 3000);
         Files.writeString(threads, Files.readString(threads).replace("\"threads\": 1", "\"threads\": 8"));
-        assertThatThrownBy(() -> compare(side(one), side(threads), DEFAULT_OPTIONS))
-                .isInstanceOf(ResultsException.class)
-                .hasMessageContaining("jmh.threads=(none) in the base and 8 in the candidate");
+        assertThat(refusal(side(one), side(threads))).contains("jmh.threads=(none) in a.json and 8 in b.json");
         final String average = Files.readString(one);
         final Path modes = Files.writeString(
                 temp.resolve("modes.json"),
@@ -248,7 +257,7 @@ class RunComparisonsTest {
                     .hasMessageStartingWith(given.get(1) + ": is the same run as " + given.get(0));
         }
         final Path other = small(2).write(temp.resolve("other")).resolve("jmh/000.json");
-        assertThat(compare(side(first), side(other), DEFAULT_OPTIONS).design())
+        assertThat(compare(side(second), side(other), DEFAULT_OPTIONS).design())
                 .isEqualTo(ComparisonDesign.RUN_CONFOUNDED);
     }
 
@@ -289,24 +298,21 @@ class RunComparisonsTest {
     void shouldRejectDifferentParameterUnlessForced() {
         final Path base = transport("a", "tcp-nio", "LOOPBACK");
         final Path candidate = transport("b", "aeron-udp", "LOOPBACK");
-        assertThatThrownBy(() -> compare(side(base), side(candidate), DEFAULT_OPTIONS))
-                .isInstanceOf(ResultsException.class)
-                .hasMessage("RoundTripBenchmark.closed: a parameter differs in all rows: transport=tcp-nio in the base"
-                        + " and aeron-udp in the candidate; not compared (--force compares them anyway)");
+        assertThat(refusal(side(base), side(candidate)))
+                .isEqualTo("RoundTripBenchmark.closed: a parameter differs in all rows: transport=tcp-nio in a"
+                        + " and aeron-udp in b; not compared (--force compares them anyway)");
         final RunComparison forced = compare(side(base), side(candidate), options(true, "p50"));
         assertThat(forced.comparisons()).hasSize(1);
         assertThat(forced.comparisons().get(0).row().param("transport")).isEqualTo("aeron-udp");
         assertThat(forced.comparisons().get(0).notes())
-                .containsExactly("forced: transport=tcp-nio in the base and aeron-udp in the candidate");
+                .containsExactly("forced: transport=tcp-nio in a and aeron-udp in b");
     }
 
     @Test
     void shouldRejectDifferentTopologyUnlessForced() {
         final Path base = transport("a", "tcp-nio", "LOOPBACK");
         final Path candidate = transport("b", "tcp-nio", "NETWORK");
-        assertThatThrownBy(() -> compare(side(base), side(candidate), DEFAULT_OPTIONS))
-                .isInstanceOf(ResultsException.class)
-                .hasMessageContaining("topology LOOPBACK in a and NETWORK in b");
+        assertThat(refusal(side(base), side(candidate))).contains("topology LOOPBACK in a and NETWORK in b");
         assertThat(compare(side(base), side(candidate), options(true)).differences())
                 .extracting(ManifestDifference::field)
                 .containsExactly("topology");
@@ -322,10 +328,9 @@ class RunComparisonsTest {
         }
         final ComparisonSide one = side(base.get(0), base.get(1));
         final ComparisonSide other = side(candidate.get(0), candidate.get(1));
-        assertThatThrownBy(() -> compare(one, other, DEFAULT_OPTIONS))
-                .isInstanceOf(ResultsException.class)
-                .hasMessage("machine A Processor, 2 CPUs in a and Another, 2 CPUs in c: the machines may"
-                        + " cause the difference; --force compares them anyway");
+        assertThat(refusal(one, other))
+                .isEqualTo("machine A Processor, 2 CPUs in a and Another, 2 CPUs in c: the machines may"
+                        + " cause a difference in the values; --force compares them anyway");
         assertThat(findComparison(compare(one, other, options(true)), "p50")
                         .verdict()
                         .isTested())
@@ -343,9 +348,8 @@ class RunComparisonsTest {
         final ComparisonSide candidate = side(
                 plainJmhFile("c.json", "parse", "thrpt", "a/op", 2001),
                 plainJmhFile("d.json", "parse", "thrpt", "a/op", 2002));
-        assertThatThrownBy(() -> compare(base, candidate, DEFAULT_OPTIONS))
-                .isInstanceOf(ResultsException.class)
-                .hasMessage(
+        assertThat(compare(base, candidate, DEFAULT_OPTIONS).errors())
+                .containsExactly(
                         "Parser.parse size=10: score has the units a/op and b/op, which cannot be converted; not compared");
     }
 

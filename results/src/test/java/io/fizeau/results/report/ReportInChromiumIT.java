@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fizeau.results.compare.ComparisonSide;
-import io.fizeau.results.compare.RunComparisons;
+import io.fizeau.results.Comparisons;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.Run;
@@ -60,11 +59,7 @@ class ReportInChromiumIT {
                 RunReport.of(RunEvaluation.of(run), "test").html());
         comparison = Files.writeString(
                 temp.resolve("comparison.html"),
-                ComparisonReport.of(
-                                RunComparisons.of(
-                                        ComparisonSide.of(run), ComparisonSide.of(other), RunChecks.DEFAULT, false),
-                                RunChecks.DEFAULT,
-                                "test")
+                ComparisonReport.of(Comparisons.of(RunChecks.DEFAULT, run, other), "test")
                         .html());
         browser = List.of(Chromium.start(Chromium.findExecutable().orElseThrow(), temp.resolve("profile")));
     }

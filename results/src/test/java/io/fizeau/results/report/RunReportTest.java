@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.results.Comparisons;
 import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.compare.ComparisonSide;
-import io.fizeau.results.compare.RunComparisons;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.Uncertainty;
@@ -184,20 +183,20 @@ class RunReportTest {
         final Run base = ReportFixture.fullRun(temp.resolve("base"), 1);
         final Run candidate = ReportFixture.fullRun(temp.resolve("candidate"), 2);
 
-        final String html = ComparisonReport.of(
-                        RunComparisons.of(
-                                ComparisonSide.of(base), ComparisonSide.of(candidate), RunChecks.DEFAULT, false),
-                        RunChecks.DEFAULT,
-                        "test")
+        final String html = ComparisonReport.of(Comparisons.of(RunChecks.DEFAULT, base, candidate), "test")
                 .html();
 
-        assertThat(titles(html)).containsExactly("Verdicts", "Percentiles", "Manifests", "Round order");
+        assertThat(titles(html))
+                .containsExactly("Verdicts", "Runs side by side", "Percentiles", "Details", "Manifests");
         final JsonNode lines = percentileChart(html).path("lines");
-        assertThat(lines.get(0).path("name").asText()).isEqualTo("tcp-nio, candidate");
-        assertThat(lines.get(1).path("name").asText()).isEqualTo("tcp-nio, base");
+        assertThat(lines.get(0).path("name").asText()).endsWith(", base");
+        assertThat(lines.get(1).path("name").asText()).endsWith(", candidate");
         assertThat(lines.get(1).path("colour")).isEqualTo(lines.get(0).path("colour"));
         assertThat(lines.get(1).path("style")).isNotEqualTo(lines.get(0).path("style"));
-        assertThat(html).contains("run-confounded").contains("manifest of base").contains("manifest of candidate");
+        assertThat(html)
+                .contains("allows no verdict")
+                .contains("manifest of base")
+                .contains("manifest of candidate");
     }
 
     private static String html(final Run run) {

@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.Comparisons;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
-import io.fizeau.results.compare.ComparisonSide;
-import io.fizeau.results.compare.RunComparison;
-import io.fizeau.results.compare.RunComparisons;
+import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metric;
@@ -54,9 +54,9 @@ class TerminalAgreementTest {
 
     @Test
     void shouldOpenAComparisonWithItsGateAndGiveItsTwoLinesTwoColours() throws IOException {
-        RunComparison comparison = RunComparisons.of(side("before", 1), side("after", 2), GATE, false);
+        MultiRunEvaluation comparison = Comparisons.of(GATE, side("before", 1), side("after", 2));
 
-        String html = ComparisonReport.of(comparison, GATE, "test").html();
+        String html = ComparisonReport.of(comparison, "test").html();
 
         assertThat(html)
                 .containsSubsequence(
@@ -181,11 +181,10 @@ class TerminalAgreementTest {
         assertThat(html(builder.write())).containsPattern("<h1>[^<]*db1").doesNotContainPattern("<h1>[^<]*mine");
     }
 
-    private ComparisonSide side(String name, int minute) {
+    private Run side(String name, int minute) {
         RunFolderBuilder builder = new RunFolderBuilder(folder.resolve(name)).transport("tcp-nio", "spinning");
         builder.manifest().put("startedAt", "2026-01-02T03:0" + minute + ":00Z");
-        return ComparisonSide.of(
-                RunReader.read(builder.closed(0, "tcp-nio", 1000.0 * minute).write()));
+        return RunReader.read(builder.closed(0, "tcp-nio", 1000.0 * minute).write());
     }
 
     private SuiteRunBuilder variants(int rounds, ToDoubleFunction<Metric> ratio) {

@@ -114,7 +114,7 @@ class DocumentedCommandsTest {
                 "Use `fizeau show~RUN --colour`.                 | 1",
                 "Use `fizeau serve --colour`.                    | 1",
                 "```sh~./fizeau run \\~  --rounds many~```       | 1",
-                "```sh~./fizeau compare one   # comment~```      | 1",
+                "```sh~./fizeau compare       # comment~```      | 1",
                 "<!-- fizeau: show quick --colour -->            | 1",
                 "Use `fizeau compare` or `fizeau run --rounds N` | 0"
             })
