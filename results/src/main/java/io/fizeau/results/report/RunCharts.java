@@ -79,7 +79,9 @@ public final class RunCharts {
         final boolean hasScoreCharts = ScoreCharts.isCharted(
                 evaluation, scenarios.get(0).members().get(0).row());
         if (!hasScoreCharts) {
-            groups.add(ChartGroup.open(new SuiteCharts(evaluation, palette).of(scenarios)));
+            final SuiteCharts charts = new SuiteCharts(evaluation, palette);
+            groups.add(ChartGroup.open(charts.of(scenarios)));
+            groups.add(ChartGroup.collapsed("More metrics by message size", charts.furtherTrends(scenarios)));
         }
         scenarios.stream()
                 .filter(scenario ->

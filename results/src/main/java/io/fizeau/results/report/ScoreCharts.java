@@ -42,8 +42,6 @@ final class ScoreCharts {
     /** The page omits the last metrics of a file whose charts would have more points. */
     private static final int MAX_POINTS = 4000;
 
-    private static final double MIN_LOG_RANGE = 10;
-
     /** Stands for the benchmark's name among the parameters, whose names are not empty. */
     private static final String BENCHMARK = "";
 
@@ -254,7 +252,9 @@ final class ScoreCharts {
         final List<Double> positions =
                 rows.parameter().map(name -> positions(rows.members(), name)).orElse(List.of());
         final ChartAxis x = new ChartAxis(
-                rows.parameter().map(JarRows::declaredName).orElse(""), AxisUnit.NUMBER, xScale(positions));
+                rows.parameter().map(JarRows::declaredName).orElse(""),
+                AxisUnit.NUMBER,
+                AxisScale.ofParameter(positions));
         final List<String> categories = new ArrayList<>();
         final Map<List<String>, List<ChartPoint>> lines = new LinkedHashMap<>();
         final boolean omitsClass = rows.named().contains(BENCHMARK) && isOneClass(rows.members());
@@ -329,16 +329,6 @@ final class ScoreCharts {
         return new ChartPoint(x, point.y(), low, point.y() + error, point.kind(), point.note(), point.row());
     }
 
-    /** Parameters usually grow geometrically, which only equal spacing can combine with 0. */
-    private static AxisScale xScale(final List<Double> positions) {
-        if (positions.isEmpty() || positions.get(0) <= 0) {
-            return AxisScale.NAMES;
-        }
-        return positions.get(positions.size() - 1) >= MIN_LOG_RANGE * positions.get(0)
-                ? AxisScale.LOG
-                : AxisScale.LINEAR;
-    }
-
     /** A linear axis starts at 0, so that noise does not look like a trend. */
     private static ChartAxis yAxis(final Metric metric, final List<ChartSeries> series) {
         final DoubleSummaryStatistics range = series.stream()
@@ -346,7 +336,7 @@ final class ScoreCharts {
                 .mapToDouble(ChartPoint::y)
                 .filter(Double::isFinite)
                 .summaryStatistics();
-        return range.getMin() > 0 && range.getMax() >= MIN_LOG_RANGE * range.getMin()
+        return range.getMin() > 0 && range.getMax() >= AxisScale.MIN_LOG_RANGE * range.getMin()
                 ? ChartAxis.of(metric, AxisScale.LOG)
                 : ChartAxis.of(metric, AxisScale.LINEAR).covering(List.of(0.0));
     }

@@ -5,7 +5,9 @@ import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.suite.ChartForm;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteChart;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -52,6 +54,21 @@ final class SuiteCharts {
             }
         });
         return charts;
+    }
+
+    /** Returns p99 and the bandwidth by message size, if the suite's table has them and {@link #of} does not show them. */
+    List<Chart> furtherTrends(final List<Scenario> scenarios) {
+        final SuiteDescriptor suite = scenarios.get(0).suite();
+        return Stream.of(Metrics.P99, Metrics.BANDWIDTH)
+                .filter(metric -> suite.primaryMetrics().contains(metric)
+                        || suite.columns().stream()
+                                .anyMatch(column -> column.metrics().contains(metric)))
+                .filter(metric -> !metric.id()
+                        .equals(evaluation.leadMetric(scenarios.get(0)).id()))
+                .map(metric -> SuiteChart.trend("trend", metric.label(), metric, "messageBytes"))
+                .filter(trend -> suite.charts().stream().noneMatch(chart -> showsTheSame(chart, trend)))
+                .flatMap(trend -> draw(trend, scenarios))
+                .toList();
     }
 
     private static boolean showsTheSame(final SuiteChart one, final SuiteChart other) {

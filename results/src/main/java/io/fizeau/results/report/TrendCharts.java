@@ -18,7 +18,6 @@ import java.util.TreeMap;
 /** Charts of a metric against a numeric parameter, such as the message size or the packet loss. Not thread-safe, like its palette. */
 final class TrendCharts {
     private static final String IMPAIR = "impair";
-    private static final double MIN_LOG_RANGE = 10;
 
     private final RunEvaluation evaluation;
     private final Palette palette;
@@ -54,7 +53,7 @@ final class TrendCharts {
         if (positions.size() < 2) {
             return Optional.empty();
         }
-        final AxisScale scale = chart.linear() ? AxisScale.LINEAR : scale(positions);
+        final AxisScale scale = chart.linear() ? AxisScale.LINEAR : AxisScale.ofParameter(positions);
         final Map<String, Map<Double, ScenarioMember>> membersByName = new LinkedHashMap<>();
         for (final Scenario scenario : scenarios) {
             final double position = position(scenario, parameter);
@@ -99,16 +98,6 @@ final class TrendCharts {
                 : List.of(
                         measured,
                         new ChartSeries(name + ": model", colour, SeriesKind.MODEL, predictions).withMetric(model));
-    }
-
-    /** Such parameters usually grow geometrically, which only equal spacing can combine with 0. */
-    private static AxisScale scale(final List<Double> positions) {
-        if (positions.get(0) <= 0) {
-            return AxisScale.NAMES;
-        }
-        return positions.get(positions.size() - 1) / positions.get(0) >= MIN_LOG_RANGE
-                ? AxisScale.LOG
-                : AxisScale.LINEAR;
     }
 
     private static String axisLabel(final String parameter) {

@@ -57,7 +57,7 @@
       for (let decade = 1; decade <= max; decade++) ticks.push(decade);
       // On a narrow chart, omit the labels that would overlap, from p99 outwards.
       const pxPerDecade = u.bbox.width / devicePixelRatio / max;
-      const fits = (a, b) => Math.abs(a - b) * pxPerDecade > 26 + 3.5 * (a + b);
+      const fits = (a, b) => Math.abs(a - b) * pxPerDecade > 32 + 3.5 * (a + b);
       const kept = ticks.filter(v => v === 2);
       for (const v of [...ticks.filter(v => v > 2), ...ticks.filter(v => v < 2).reverse()]) {
         if (v <= max && kept.every(other => fits(v, other))) kept.push(v);

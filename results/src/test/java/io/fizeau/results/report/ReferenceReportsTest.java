@@ -132,6 +132,14 @@ class ReferenceReportsTest {
                         .toList());
     }
 
+    @Test
+    void shouldPlotTheTailAndTheBandwidthByMessageSize() {
+        assertThat(RunCharts.of(RunEvaluation.of(RunReader.read(Path.of("reference/sizes.zip")))))
+                .filteredOn(chart -> chart.name().equals("trend"))
+                .extracting(chart -> chart.series().get(0).metric())
+                .containsExactly("p50", "p99", "throughput", "bandwidth");
+    }
+
     private static Chart chart(final String run, final String name) {
         return RunCharts.of(RunEvaluation.of(RunReader.read(Path.of(run)))).stream()
                 .filter(chart -> chart.name().equals(name))
