@@ -21,9 +21,6 @@ final class ComparisonCharts {
     /** The number of sides that line styles can tell apart. */
     private static final int MAX_LINE_STYLES = 4;
 
-    /** The fraction of a category over which the points of its runs are spread. */
-    private static final double SPREAD = 0.6;
-
     private final int sideCount;
     private final boolean isLabelled;
     private final Palette rowColours;
@@ -52,7 +49,7 @@ final class ComparisonCharts {
                         || !categories.get(categories.size() - 1).equals(category)) {
                     categories.add(category);
                 }
-                final double x = categories.size() - 1 + offset(line, cell);
+                final int x = categories.size() - 1;
                 final ChartPoint value = ChartPoint.of(
                                 x, cell.value(), cell.validity().isValid(), "")
                         .times(ChartAxis.factor(section.metric()));
@@ -115,14 +112,6 @@ final class ComparisonCharts {
         return isLabelled
                 ? cell.run().name()
                 : sideCount <= MAX_GROUPS ? cell.run().side() : "";
-    }
-
-    private double offset(final Line line, final Cell cell) {
-        final List<String> names = line.cells().stream()
-                .filter(other -> group(other).equals(group(cell)))
-                .map(other -> other.run().name())
-                .toList();
-        return SPREAD * ((names.indexOf(cell.run().name()) + 0.5) / names.size() - 0.5);
     }
 
     private ChartSeries series(final Line line, final Cell cell, final ChartPoint point, final String note) {

@@ -98,7 +98,7 @@ final class RatioCharts {
     }
 
     /** The ratio of a baseline is 1. An interval that has no usable bounds is not drawn; the outcome has its text. */
-    static ChartPoint ratio(final double x, final Optional<MetricComparison> comparison, final boolean isValid) {
+    static ChartPoint ratio(final int x, final Optional<MetricComparison> comparison, final boolean isValid) {
         final double ratio = comparison.map(MetricComparison::reportedRatio).orElse(1.0);
         final PointKind kind = isValid ? PointKind.VALID : PointKind.INVALID;
         return comparison

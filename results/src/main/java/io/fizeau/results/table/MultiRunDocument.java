@@ -90,7 +90,7 @@ final class MultiRunDocument {
                 notes.add("In parentheses: the ratio to " + runs.get(0).name() + ". " + SINGLE_RUN_NOTE);
             }
             notes.add(layout.hasRanges() ? "A column has the range over its runs." : "");
-            notes.add(marks(shown, layout.hasRanges()));
+            notes.add(marks(shown, layout.hasUnclearRatio()));
         } else {
             tables.addAll(
                     hasOneRunPerSide ? 0 : tables.size(),
@@ -313,9 +313,7 @@ final class MultiRunDocument {
         return isConfounded ? SINGLE_RUN_NOTE : "";
     }
 
-    private static String marks(final List<AlignedTable> tables, final boolean hasRanges) {
-        final boolean hasUnclearRatio = !hasRanges
-                && cells(tables).flatMap(cell -> cell.paired().stream()).anyMatch(SideBySideTables::isUnclear);
+    private static String marks(final List<AlignedTable> tables, final boolean hasUnclearRatio) {
         final String text = Document.joinNonEmpty(
                 "; ",
                 hasUnclearRatio ? SideBySideTables.UNCLEAR_MARK + " marks a ratio without a clear verdict" : "",

@@ -77,6 +77,15 @@ final class SideBySideTables {
         return hasRanges;
     }
 
+    /** Returns whether any ratio has the {@link #UNCLEAR_MARK}. */
+    boolean hasUnclearRatio() {
+        return tables.stream()
+                .flatMap(AlignedTable::lines)
+                .flatMap(line -> byBaseline(line).values().stream())
+                .flatMap(cells -> columns.stream().map(column -> pairedRatio(inColumn(cells, column))))
+                .anyMatch(text -> text.endsWith(UNCLEAR_MARK));
+    }
+
     List<DocumentTable> tables() {
         return tables.stream()
                 .map(table -> new DocumentTable(title(table), grid(table), List.of()))
@@ -246,7 +255,8 @@ final class SideBySideTables {
         }
         final MetricComparison best = comparisons.get(0);
         if (comparisons.size() > 1) {
-            return best.changeRangeInWords(comparisons.get(comparisons.size() - 1));
+            return best.changeRangeInWords(comparisons.get(comparisons.size() - 1))
+                    + (comparisons.stream().allMatch(SideBySideTables::isUnclear) ? UNCLEAR_MARK : "");
         }
         return isUnclear(best) || best.verdict().isDifference()
                 ? best.changeInWords() + (isUnclear(best) ? UNCLEAR_MARK : "")
@@ -254,7 +264,7 @@ final class SideBySideTables {
     }
 
     /** Returns whether there is a ratio without a verdict, which the table of a run calls unclear too. */
-    static boolean isUnclear(final MetricComparison comparison) {
+    private static boolean isUnclear(final MetricComparison comparison) {
         return comparison.reportedRatio() > 0
                 && !comparison.verdict().isDifference()
                 && comparison.verdict() != Verdict.EQUIVALENT
