@@ -59,7 +59,10 @@ class ReportOptionsTest {
 
         assertThat(execute("show", run.toString(), "--svg")).isZero();
 
-        assertThat(run.resolve("summary.svg")).content().startsWith("<svg ").contains("p50 (lower is better)", "tcp-nio");
+        assertThat(run.resolve("summary.svg"))
+                .content()
+                .startsWith("<svg ")
+                .contains("p50 (lower is better)", "tcp-nio");
         assertThat(run.resolve("report.html")).doesNotExist();
     }
 
