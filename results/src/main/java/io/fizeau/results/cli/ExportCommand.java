@@ -1,5 +1,6 @@
 package io.fizeau.results.cli;
 
+import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -62,7 +63,7 @@ public final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         OptionRules.rejectUnless(spec, format == ExportFormat.PARQUET, "--format parquet", "--prune");
-        return format == ExportFormat.ZIP ? pack(runs.readOne("--format zip")) : writeTables(runs.locations());
+        return format == ExportFormat.ZIP ? pack(runs.readOne("--format zip")) : writeTables(runs.resolve());
     }
 
     private int pack(final Run run) {
@@ -89,20 +90,20 @@ public final class ExportCommand implements Callable<Integer> {
         return ExitStatus.OK;
     }
 
-    private int writeTables(final List<Path> locations) {
+    private int writeTables(final List<RunArgument> arguments) {
         final Path store = outputPath == null ? workDirectory.resolve("results/store") : outputPath;
-        RunOutputs.check(store, locations);
+        RunOutputs.check(store, arguments.stream().map(RunArgument::location).toList());
         final ExportProgress progress =
                 ConsoleMessages.progress(spec.commandLine().getErr());
         final ExportReport report = format == ExportFormat.CSV
-                ? CsvExport.write(locations, store, progress)
-                : ParquetStore.update(locations, store, shouldPrune, progress);
+                ? CsvExport.write(arguments, store, progress)
+                : ParquetStore.update(arguments, store, shouldPrune, progress);
         final PrintWriter err = spec.commandLine().getErr();
         ConsoleMessages.printErrors(err, report.problems());
         ConsoleMessages.printNotices(err, report.notices());
         if (report.readCount() + report.unchangedCount() == 0) {
             throw new ResultsException(
-                    store + ": nothing was written, because none of " + locations.size() + " runs could be read");
+                    store + ": nothing was written, because none of " + arguments.size() + " runs could be read");
         }
         ConsoleMessages.print(
                 spec.commandLine().getOut(),

@@ -2,7 +2,7 @@ package io.fizeau.results.cli;
 
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
-import java.nio.file.Path;
+import io.fizeau.results.run.RunArgument;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -11,9 +11,9 @@ import picocli.CommandLine.Parameters;
 /** The runs that a command reads: those named on the command line, or else all. Populated by picocli. */
 final class RunListParameter {
     @Parameters(
-            paramLabel = "RUN",
+            paramLabel = "[NAME=]RUN",
             arity = "0..*",
-            description = "run folders or packed runs, their names or labels under --runs, JMH JSON files, or '"
+            description = "run folders, packed runs or directories of them, their names or labels under --runs, JMH JSON files, or '"
                     + RunResolver.LATEST + "' (default: all runs under --runs)")
     private List<String> arguments = new ArrayList<>();
 
@@ -28,9 +28,11 @@ final class RunListParameter {
         return runsDirectory.read(arguments.isEmpty() ? RunResolver.LATEST : arguments.get(0));
     }
 
-    List<Path> locations() {
+    List<RunArgument> resolve() {
         return arguments.isEmpty()
-                ? runsDirectory.listAll()
-                : arguments.stream().map(runsDirectory::resolve).toList();
+                ? runsDirectory.listAll().stream()
+                        .map(location -> new RunArgument("", location))
+                        .toList()
+                : runsDirectory.resolveAll(arguments);
     }
 }

@@ -269,7 +269,7 @@ public record MetricComparison(
 
     /** Returns the CSV columns for the ratio, the test and the verdict. */
     public Fields columns() {
-        final RatioEstimate reportedEstimate = hasInterval() ? ratio : RatioEstimate.NONE;
+        final RatioEstimate reportedEstimate = reportedEstimate();
         return new Fields()
                 .with("ratio", reportedRatio())
                 .with("ratio_low", reportedEstimate.low())
@@ -280,6 +280,11 @@ public record MetricComparison(
                 .with("threshold", metric.threshold())
                 .with("detectable", detectableEffect())
                 .with("verdict", verdict.name());
+    }
+
+    /** Returns the estimate whose interval is reported, or {@link RatioEstimate#NONE}. */
+    public RatioEstimate reportedEstimate() {
+        return hasInterval() ? ratio : RatioEstimate.NONE;
     }
 
     private boolean hasInterval() {

@@ -24,10 +24,24 @@ public final class Csv {
      * escaped.
      */
     private static String field(final String value) {
+        if (isPlain(value)) {
+            return value;
+        }
         final String text = ILLEGAL_CHARACTERS
                 .matcher(value)
                 .replaceAll(match -> Matcher.quoteReplacement(ControlCharacters.escape(match.group())));
         return text.chars().anyMatch(c -> "\",\r\n".indexOf(c) >= 0) ? '"' + text.replace("\"", "\"\"") + '"' : text;
+    }
+
+    /** An export has millions of fields, and most need neither quotes nor escapes. */
+    private static boolean isPlain(final String value) {
+        for (int i = 0; i < value.length(); i++) {
+            final char c = value.charAt(i);
+            if (c == '"' || c == ',' || Character.isISOControl(c)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

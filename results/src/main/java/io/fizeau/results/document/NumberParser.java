@@ -1,5 +1,7 @@
 package io.fizeau.results.document;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +16,9 @@ import java.util.regex.Pattern;
  */
 public final class NumberParser {
     private static final Pattern SYNTAX = Pattern.compile("(-?\\d{1,15}(?:\\.\\d{1,30})?)([a-z%]+)");
+    /** Excludes what only Java takes for a number, such as {@code 3d}. */
+    private static final Pattern COUNT = Pattern.compile("-?[\\d.]+([eE][-+]?\\d+)?[kKmM]?");
+
     private static final Map<String, Double> TIME_UNITS =
             Map.of("ns", 1.0, "us", 1e3, "ms", 1e6, "s", 1e9, "m", 60e9, "h", 3_600e9);
     private static final Map<String, Double> BIT_RATE_UNITS = Map.of("bit", 1.0, "kbit", 1e3, "mbit", 1e6, "gbit", 1e9);
@@ -44,6 +49,17 @@ public final class NumberParser {
         } catch (final NumberFormatException ignored) {
             return Double.NaN;
         }
+    }
+
+    /** Parses a count, a duration, a percentage or a bit rate; empty for any other text. {@code 2m} is a count. */
+    public static Optional<ParsedNumber> any(final String text) {
+        return Stream.of(
+                        new ParsedNumber(COUNT.matcher(text).matches() ? count(text) : Double.NaN, ""),
+                        new ParsedNumber(durationNs(text), "ns"),
+                        new ParsedNumber(percent(text), "%"),
+                        new ParsedNumber(bitsPerSecond(text), "bit/s"))
+                .filter(number -> Double.isFinite(number.value()))
+                .findFirst();
     }
 
     private static double parse(final String text, final Map<String, Double> units) {

@@ -77,6 +77,12 @@ public final class PercentileCurves {
         return new RowCurves(curves, problems);
     }
 
+    /** Returns all samples of one of a row's {@linkplain RowCurves#curves() curves}, in nanoseconds. */
+    public static Samples histogramNs(final Row row, final String latencyName) {
+        final Percentile max = new Percentile(latencyName.equals(SAMPLED) ? Percentile.CLOSED_LOOP : latencyName, "max");
+        return Samples.merge(row.successfulForks().stream().map(max::samples).toList());
+    }
+
     private static int displayOrder(final String latencyName) {
         final int index = LATENCY_ORDER.indexOf(latencyName);
         return index < 0 ? LATENCY_ORDER.size() : index;

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * The colours of one report. A row's name has the same colour in every chart, and the rows of a suite have different colours as
  * long as there are enough. A transport or protocol gets its colour from {@code colours.json} if that is free. Not thread-safe.
  */
-final class Palette {
+public final class Palette {
     /** The colour of model predictions and injected faults, which no row uses. */
     static final String NEUTRAL = "#777777";
 
@@ -41,7 +41,8 @@ final class Palette {
     /** The names that share a suite with a name. */
     private final Map<String, Set<String>> neighbours = new LinkedHashMap<>();
 
-    Palette(final List<RunEvaluation> evaluations) {
+    /** Assigns the colours to the rows of some runs. */
+    public Palette(final List<RunEvaluation> evaluations) {
         evaluations.stream()
                 .flatMap(evaluation -> evaluation.scenarios().stream())
                 .collect(Collectors.groupingBy(
@@ -80,7 +81,7 @@ final class Palette {
     }
 
     /** Returns the colour of a row's name, as {@code #rrggbb}. */
-    String colour(final String name) {
+    public String colour(final String name) {
         if (!colours.containsKey(name)) {
             final List<String> nearbyColours = coloursOfNeighbours(name);
             colours.put(

@@ -81,18 +81,18 @@ public final class RunReader {
                 : JsonFile.read(files.file(MANIFEST), Manifest.SCHEMA);
     }
 
-    /**
-     * Reads only the manifest, which is a placeholder for a JMH JSON file.
-     *
-     * @throws ResultsException if the location or its manifest cannot be read.
-     */
+    /** Reads only the manifest. It is a placeholder for a JMH JSON file, and for a run that {@link #read} rejects. */
     public static Manifest readManifest(final Path location) {
-        final RunFiles files = RunFiles.open(location);
-        return ResultsException.isolate(
-                location,
-                () -> RunParts.isSubmitted(files) || (!files.isSingleFile() && files.contains(MANIFEST))
-                        ? ManifestReader.read(manifestJson(files), files)
-                        : placeholder(files));
+        try {
+            final RunFiles files = RunFiles.open(location);
+            return ResultsException.isolate(
+                    location,
+                    () -> RunParts.isSubmitted(files) || (!files.isSingleFile() && files.contains(MANIFEST))
+                            ? ManifestReader.read(manifestJson(files), files)
+                            : placeholder(files));
+        } catch (final ResultsException e) {
+            return ManifestReader.placeholder(String.valueOf(location.getFileName()), String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns whether a directory directly contains the files of a run. It does not validate them. */

@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import java.util.function.BiConsumer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -180,6 +181,13 @@ public final class Samples {
         return factor == 1
                 ? this
                 : new Samples(Arrays.stream(values).map(value -> value * factor).toArray(), cumulativeCounts);
+    }
+
+    /** Passes each distinct value and its count to an action, in ascending order. */
+    public void forEach(final BiConsumer<Double, Long> action) {
+        for (int i = 0; i < values.length; i++) {
+            action.accept(values[i], cumulativeCounts[i] - (i == 0 ? 0 : cumulativeCounts[i - 1]));
+        }
     }
 
     /** Returns the arithmetic mean, or NaN if there are no samples. */

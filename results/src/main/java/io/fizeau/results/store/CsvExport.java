@@ -1,5 +1,9 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.RunName;
+import io.fizeau.results.run.RunNames;
+import io.fizeau.results.run.RunReader;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Json;
@@ -34,18 +38,17 @@ public final class CsvExport {
     private CsvExport() {}
 
     /**
-     * Writes one CSV file per {@link StoreTable}, and {@code colours.json}. Each file is replaced atomically; none
+     * Writes one CSV file per {@link StoreTable}. Each file is replaced atomically; none
      * changes if no run is readable.
      *
-     * @param locations run folders and JMH JSON files.
+     * @param arguments the runs, which are named as in a comparison.
      * @throws ResultsException if the directory is not writable.
      */
-    public static ExportReport write(final List<Path> locations, final Path directory, final ExportProgress progress) {
+    public static ExportReport write(final List<RunArgument> arguments, final Path directory, final ExportProgress progress) {
         try (CsvFiles files = new CsvFiles(directory)) {
-            final ExportReport report = new Ingestion(new CsvTarget(files), progress).ingestAll(locations);
+            final ExportReport report = new Ingestion(new CsvTarget(files), progress).ingestAll(arguments);
             if (report.readCount() > 0) {
                 files.publish();
-                PartFiles.copyColours(directory);
             }
             return report;
         }
@@ -54,6 +57,15 @@ public final class CsvExport {
     private record CsvTarget(CsvFiles sink, Map<String, String> runNamesByHash) implements RunTarget {
         CsvTarget(final CsvFiles sink) {
             this(sink, new HashMap<>());
+        }
+
+        @Override
+        public List<RunName> names(final List<RunArgument> arguments) {
+            return RunNames.of(
+                    arguments,
+                    arguments.stream()
+                            .map(run -> RunReader.readManifest(run.location()))
+                            .toList());
         }
 
         @Override
@@ -68,7 +80,7 @@ public final class CsvExport {
 
         @Override
         public List<String> accept(final IngestSource source, final String hash, final Run run) {
-            final List<String> problems = sink.addRun(run, source.name());
+            final List<String> problems = sink.addRun(run, source);
             runNamesByHash.put(hash, source.name());
             return problems;
         }
@@ -138,7 +150,7 @@ public final class CsvExport {
          * Appends all records of a run, or none if the conversion fails. Returns one message per unreadable histogram
          * log.
          */
-        List<String> addRun(final Run run, final String name) {
+        List<String> addRun(final Run run, final IngestSource source) {
             try {
                 flush();
                 final Map<FileChannel, Long> sizes = new HashMap<>();
@@ -146,7 +158,7 @@ public final class CsvExport {
                     sizes.put(channel, channel.size());
                 }
                 try {
-                    return ResultsException.isolate(run.location(), () -> RunRecords.write(run, name, this));
+                    return ResultsException.isolate(run.location(), () -> RunRecords.write(run, source, this));
                 } catch (final ResultsException e) {
                     flush();
                     for (final Map.Entry<FileChannel, Long> size : sizes.entrySet()) {

@@ -1,5 +1,7 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.RunName;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -12,7 +14,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,6 @@ final class Ingestion {
 
     private final RunTarget target;
     private final ExportProgress progress;
-    private final Map<String, Path> ingestedByName = new HashMap<>();
     private final List<String> notices = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
     private int readCount;
@@ -39,37 +40,39 @@ final class Ingestion {
     }
 
     /** Ingests run folders and JMH JSON files, and returns the outcome. */
-    ExportReport ingestAll(final List<Path> locations) {
-        for (int i = 0; i < locations.size(); i++) {
-            ingest(locations.get(i));
-            progress.update(i + 1, locations.size());
+    ExportReport ingestAll(final List<RunArgument> arguments) {
+        final List<RunArgument> runs = distinct(arguments);
+        final List<RunName> names = target.names(runs);
+        for (int i = 0; i < runs.size(); i++) {
+            final Path location = runs.get(i).location();
+            final Path file = PackedRun.resolveArchive(location).orElse(location);
+            try {
+                ingestSource(
+                        new IngestSource(names.get(i).run(), names.get(i).side(), file, fingerprint(file)));
+            } catch (final ResultsException e) {
+                (e.isEmptyRun() ? notices : problems).add(String.valueOf(e.getMessage()));
+            }
+            progress.update(i + 1, runs.size());
         }
         return new ExportReport(readCount, unchangedCount, 0, notices, problems);
     }
 
-    private void ingest(final Path location) {
-        try {
-            final Path realPath =
-                    PackedRun.resolveArchive(location).orElse(location).toRealPath();
-            final String name =
-                    String.valueOf(PackedRun.stripExtension(realPath).getFileName());
-            final Path previousPath = ingestedByName.get(name);
-            if (previousPath != null) {
-                if (previousPath.equals(realPath)) {
-                    notices.add(location + ": specified twice; exported once");
-                } else {
-                    problems.add(location + ": skipped, because a run with the same name was already exported: "
-                            + previousPath);
+    /** Returns each run that exists once, with its real path. That of a packed run has no extension. */
+    private List<RunArgument> distinct(final List<RunArgument> arguments) {
+        final Map<Path, RunArgument> runs = new LinkedHashMap<>();
+        for (final RunArgument run : arguments) {
+            try {
+                final Path file = PackedRun.resolveArchive(run.location())
+                        .orElse(run.location())
+                        .toRealPath();
+                if (runs.putIfAbsent(file, new RunArgument(run.name(), PackedRun.stripExtension(file))) != null) {
+                    notices.add(run.location() + ": specified twice; exported once");
                 }
-                return;
+            } catch (final IOException e) {
+                problems.add(run.location() + ": no such run folder or file");
             }
-            ingestSource(new IngestSource(name, realPath, fingerprint(realPath)));
-            ingestedByName.put(name, realPath);
-        } catch (final ResultsException e) {
-            (e.isEmptyRun() ? notices : problems).add(String.valueOf(e.getMessage()));
-        } catch (final IOException e) {
-            problems.add(location + ": no such run folder or file");
         }
+        return List.copyOf(runs.values());
     }
 
     private void ingestSource(final IngestSource source) {

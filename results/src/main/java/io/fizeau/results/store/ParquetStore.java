@@ -1,5 +1,9 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.RunName;
+import io.fizeau.results.run.RunNames;
+import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
@@ -73,22 +77,22 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     /**
      * Adds new and changed runs to a store.
      *
-     * @param locations run folders and JMH JSON files; other runs in the store are kept.
+     * @param arguments the runs, which are stored under their given names, or else under the shortest unique ends of their
+     *     paths; other runs in the store are kept.
      * @param directory the store directory; created if necessary.
      * @param prune whether to remove runs whose run folder no longer exists.
      * @throws ResultsException if the directory is not writable or another process has locked it.
      */
     public static ExportReport update(
-            final List<Path> locations, final Path directory, final boolean prune, final ExportProgress progress) {
+            final List<RunArgument> arguments, final Path directory, final boolean prune, final ExportProgress progress) {
         try (ParquetStore store = open(directory)) {
             final Set<String> deletedRuns = prune ? store.deletedRuns() : Set.of();
             // Prune first, so that a moved run is not treated as a duplicate of its old entry.
             store.commit(deletedRuns);
             store.runNamesByHash.values().removeAll(deletedRuns);
-            final ExportReport report = new Ingestion(store, progress).ingestAll(locations);
+            final ExportReport report = new Ingestion(store, progress).ingestAll(arguments);
             store.commit(Set.of());
             store.compact();
-            PartFiles.copyColours(directory);
             return new ExportReport(
                     report.readCount(),
                     report.unchangedCount(),
@@ -132,6 +136,19 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         }
     }
 
+    /** A stored name must not depend on the other runs of an export, unless their file names are equal. */
+    @Override
+    public List<RunName> names(final List<RunArgument> arguments) {
+        final Map<Path, String> shortPaths =
+                ShortNames.ofFiles(arguments.stream().map(RunArgument::location).toList());
+        final List<RunArgument> named = arguments.stream()
+                .map(run -> run.name().isEmpty()
+                        ? new RunArgument(shortPaths.getOrDefault(run.location(), ""), run.location())
+                        : run)
+                .toList();
+        return RunNames.of(named, List.of());
+    }
+
     @Override
     public boolean isUpToDate(final IngestSource source) {
         final StoredRun entry = runs.get(source.name());
@@ -143,7 +160,8 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         }
         if (!entry.location().equals(source.location().toString()) && Files.exists(Path.of(entry.location()))) {
             throw new ResultsException(source.location()
-                    + ": skipped, because the store contains another run with the same name: " + entry.location());
+                    + ": skipped, because the store contains another run with the same name: " + entry.location()
+                    + "; name this one with NAME=RUN");
         }
         return false;
     }
@@ -157,7 +175,7 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     public List<String> accept(final IngestSource source, final String hash, final Run run) {
         final List<String> problems;
         try {
-            problems = ResultsException.isolate(run.location(), () -> RunRecords.write(run, source.name(), tables));
+            problems = ResultsException.isolate(run.location(), () -> RunRecords.write(run, source, tables));
         } catch (final ResultsException e) {
             // Commit the pending runs and discard the records of the failed run.
             commit(Set.of());

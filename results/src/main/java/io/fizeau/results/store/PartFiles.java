@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  * thread-safe.
  */
 final class PartFiles {
-    private static final String COLOURS_FILE = "colours.json";
     private static final String STAGING_DIRECTORY = ".aside";
     private static final String EXTENSION = ".parquet";
     private static final Pattern PART_FILE = Pattern.compile("month=[^/]+/(\\d{6,})\\.parquet$");
@@ -71,7 +70,11 @@ final class PartFiles {
             case METRICS -> " ORDER BY metric, run, row";
             case FORKS -> " ORDER BY metric, run, row, fork";
             case PERCENTILES -> " ORDER BY latency, run, row, percentile";
-            case ROWS, FINDINGS -> " ORDER BY run, row";
+            case HISTOGRAMS -> " ORDER BY run, row, latency, value_ns";
+            case TIMELINES, PAUSES -> " ORDER BY run, row, fork, start_ns";
+            case ITERATIONS -> " ORDER BY run, row, result, fork, iteration";
+            case CHARTS -> " ORDER BY run, chart";
+            case ROWS, PARAMETERS, FINDINGS, COMPARISONS -> " ORDER BY run, row";
             case RUNS, VARIANTS, BRACKETS -> " ORDER BY run";
         };
     }
@@ -109,19 +112,5 @@ final class PartFiles {
             }
         }
         return parquetFiles;
-    }
-
-    /** Copies the transport colours next to the tables, so that notebooks use the same colours as the report. */
-    static void copyColours(final Path directory) {
-        final Path file = directory.resolve(COLOURS_FILE);
-        try (InputStream colours = Objects.requireNonNull(
-                PartFiles.class.getResourceAsStream("/io/fizeau/results/report/" + COLOURS_FILE), "missing resource")) {
-            // An existing file may be the user's, or contain the user's edits.
-            if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                OutputFile.write(file, new String(colours.readAllBytes(), StandardCharsets.UTF_8));
-            }
-        } catch (final IOException e) {
-            throw ResultsException.unwritable(directory, e);
-        }
     }
 }

@@ -1,5 +1,17 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.report.Palette;
+import io.fizeau.results.report.Chart;
+import io.fizeau.results.report.RunCharts;
+import io.fizeau.results.run.JvmDescription;
+import io.fizeau.results.compare.MetricComparison;
+import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.stats.Interval;
+import io.fizeau.results.metric.RowIntervals;
+import io.fizeau.results.metric.JmhScore;
+import io.fizeau.results.document.ParsedNumber;
+import java.util.HashMap;
+import java.util.Objects;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -43,6 +55,8 @@ final class RunRecords {
     private final Run run;
     private final RunEvaluation evaluation;
     private final String runName;
+    private final Palette palette;
+    private final Map<RowKey, Long> rowIndexes = new HashMap<>();
     private final RecordSink sink;
     private final List<String> problems = new ArrayList<>();
 
@@ -51,26 +65,28 @@ final class RunRecords {
         this.evaluation = RunEvaluation.of(run);
         this.runName = runName;
         this.sink = sink;
+        this.palette = new Palette(List.of(evaluation));
+        run.rows().forEach(row -> rowIndexes.put(row.key(), (long) rowIndexes.size()));
     }
 
     /**
      * Writes all records of a run, ending with its record in {@link StoreTable#RUNS}.
      *
-     * @param runName the key of the run in the tables.
      * @return one line per unreadable log, whose curves are then missing.
      */
-    static List<String> write(final Run run, final String runName, final RecordSink sink) {
-        final RunRecords records = new RunRecords(run, runName, sink);
-        for (int i = 0; i < run.rows().size(); i++) {
-            records.addRow(i, run.rows().get(i));
+    static List<String> write(final Run run, final IngestSource source, final RecordSink sink) {
+        final RunRecords records = new RunRecords(run, source.name(), sink);
+        for (final Scenario scenario : records.evaluation.scenarios()) {
+            scenario.members().forEach(member -> records.addRow(scenario, member));
         }
+        records.addCharts();
         run.manifest().sweep().ifPresent(sweep -> sweep.brackets().forEach(records::addBracket));
         run.manifest().comparison().variants().forEach(records::addVariant);
-        records.addRun();
+        records.addRun(source);
         return records.problems;
     }
 
-    private void addRun() {
+    private void addRun(final IngestSource source) {
         final Manifest manifest = run.manifest();
         final Map<String, String> build = manifest.build();
         final String hosts = manifest.hosts().stream()
@@ -80,6 +96,8 @@ final class RunRecords {
         sink.add(
                 StoreTable.RUNS,
                 runName,
+                source.side(),
+                source.location().toString(),
                 textOrNull(manifest.label()),
                 instantOrNull(manifest.startedAt()),
                 instantOrNull(manifest.endedAt()),
@@ -93,7 +111,12 @@ final class RunRecords {
                 textOrNull(manifest.host().getOrDefault("cpuModel", "")),
                 roundedOrNull(new RowKey("", manifest.host()).number("availableProcessors")),
                 textOrNull(manifest.host().getOrDefault("kernel", "")),
-                textOrNull(manifest.jvm().getOrDefault("javaVersion", "")),
+                textOrNull(run.rows().stream()
+                        .flatMap(row -> row.jvm().stream())
+                        .map(JvmDescription::version)
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(", "))),
                 textOrNull(String.join(" ", manifest.commandLine())),
                 textOrNull(hosts));
     }
@@ -119,10 +142,27 @@ final class RunRecords {
                 variant.server());
     }
 
-    private void addRow(final long rowIndex, final Row row) {
+    private void addCharts() {
+        long index = 0;
+        for (final Chart chart : RunCharts.of(evaluation)) {
+            sink.add(
+                    StoreTable.CHARTS,
+                    runName,
+                    index++,
+                    chart.name(),
+                    textOrNull(chart.title()),
+                    chart.toJson().toString());
+        }
+    }
+
+    private long indexOf(final RowKey key) {
+        return Objects.requireNonNull(rowIndexes.get(key));
+    }
+
+    private void addRow(final Scenario scenario, final ScenarioMember member) {
+        final Row row = member.row();
         final RowKey key = row.key();
-        final Scenario scenario = evaluation.scenario(key);
-        final ScenarioMember member = scenario.member(key);
+        final long rowIndex = indexOf(key);
         final TransportParameter transport = TransportParameter.parse(key.transport());
         final LinkParameter link = LinkParameter.of(key);
         final String congestion = key.param("congestion");
@@ -164,10 +204,17 @@ final class RunRecords {
                 finiteOrNull(link.bitsPerSecond()),
                 textOrNull(link.withoutLoss()),
                 diagnosis.map(found -> found.bottleneck().label()).orElse(null),
-                diagnosis.map(Diagnosis::evidence).orElse(null));
+                diagnosis.map(Diagnosis::evidence).orElse(null),
+                textOrNull(scenario.fullTitle()),
+                palette.colour(member.name()),
+                textOrNull(row.jvm().map(JvmDescription::version).orElse("")),
+                options(row.jvm()),
+                options(row.serverJvm()));
+        key.params().forEach((name, text) -> addParameter(rowIndex, name, text));
+        evaluation.comparisons(member).forEach(comparison -> addComparison(rowIndex, scenario, comparison));
         validity.findings().forEach(finding -> addFinding(rowIndex, row, finding));
         for (final RowMetric rowMetric : RowMetrics.of(row)) {
-            addMetric(rowIndex, key, evaluation.value(member, rowMetric.metric()), validity.isValid());
+            addMetric(rowIndex, row, evaluation.value(member, rowMetric.metric()), validity.isValid());
             for (final ForkResult fork : row.successfulForks()) {
                 addFork(rowIndex, row, fork, rowMetric, validity.isValid());
             }
@@ -177,23 +224,70 @@ final class RunRecords {
         curves.curves()
                 .forEach((name, points) ->
                         points.forEach(point -> addPercentile(rowIndex, key, name, point, validity.isValid())));
+        final SampleRecords samples = new SampleRecords(runName, rowIndex, row, sink);
+        samples.addHistograms(curves.curves().keySet());
+        problems.addAll(samples.addTimelines());
+        samples.addIterations();
     }
 
-    private void addMetric(final long rowIndex, final RowKey key, final MetricValue value, final boolean isValid) {
+    private static @Nullable String options(final Optional<JvmDescription> jvm) {
+        return textOrNull(String.join(" ", jvm.map(JvmDescription::options).orElse(List.of())));
+    }
+
+    private void addParameter(final long rowIndex, final String name, final String text) {
+        final Optional<ParsedNumber> number = NumberParser.any(text);
+        sink.add(
+                StoreTable.PARAMETERS,
+                runName,
+                rowIndex,
+                textOrNull(name),
+                textOrNull(text),
+                number.map(ParsedNumber::value).orElse(null),
+                textOrNull(number.map(ParsedNumber::unit).orElse("")));
+    }
+
+    private void addComparison(final long rowIndex, final Scenario scenario, final MetricComparison comparison) {
+        final RatioEstimate estimate = comparison.reportedEstimate();
+        addRowRecord(
+                StoreTable.COMPARISONS,
+                rowIndex,
+                comparison.row(),
+                comparison.metric().id(),
+                indexOf(comparison.baseline()),
+                textOrNull(scenario.member(comparison.baseline()).name()),
+                finiteOrNull(comparison.reportedRatio()),
+                finiteOrNull(estimate.low()),
+                finiteOrNull(estimate.high()),
+                Double.isNaN(estimate.low()) ? null : 1 - comparison.alpha(),
+                (long) comparison.ratio().pairs(),
+                comparison.verdict().name(),
+                textOrNull(comparison.outcomeText()));
+    }
+
+    private void addMetric(final long rowIndex, final Row row, final MetricValue value, final boolean isValid) {
+        final Interval interval = RowIntervals.withinRun(row, value);
+        final Optional<JmhScore> score = JmhScore.of(row, value.metric());
         addRowRecord(
                 StoreTable.METRICS,
                 rowIndex,
-                key,
+                row.key(),
                 value.metric().id(),
                 textOrNull(value.metric().unit()),
                 value.metric().better().label(),
-                finiteOrNull(value.value()),
+                finiteOrNull(value.measuredValue()),
                 finiteOrNull(value.forks().min()),
                 finiteOrNull(value.forks().max()),
                 (long) value.forks().count(),
                 isValid,
                 value.isUncertain(),
-                value.isLowerBound());
+                value.isLowerBound(),
+                value.isRescaled(),
+                finiteOrNull(interval.low()),
+                finiteOrNull(interval.high()),
+                finiteOrNull(score.map(JmhScore::score).orElse(Double.NaN)),
+                finiteOrNull(score.map(JmhScore::error).orElse(Double.NaN)),
+                textOrNull(value.metric().label()),
+                value.text());
     }
 
     private void addFork(
@@ -286,11 +380,11 @@ final class RunRecords {
                 textOrNull(bracket.failureReason()));
     }
 
-    private static @Nullable String textOrNull(final String textOrNull) {
+    static @Nullable String textOrNull(final String textOrNull) {
         return textOrNull.isEmpty() ? null : textOrNull;
     }
 
-    private static @Nullable Double finiteOrNull(final double value) {
+    static @Nullable Double finiteOrNull(final double value) {
         return Double.isFinite(value) ? value : null;
     }
 

@@ -1,11 +1,16 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.RunName;
 import io.fizeau.results.run.Run;
 import java.util.List;
 import java.util.Optional;
 
 /** The destination of the runs that an export reads. */
 interface RunTarget {
+
+    /** Returns the name under which each run is written. The runs exist, and are distinct. */
+    List<RunName> names(List<RunArgument> arguments);
 
     /** Returns whether the target already contains the current state of the run. */
     boolean isUpToDate(IngestSource source);

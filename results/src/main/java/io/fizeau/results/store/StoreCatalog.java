@@ -27,7 +27,7 @@ record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredR
      * The format version. Increment it whenever a column of {@link StoreTable} or a stored name, such as a metric name,
      * changes. An export does not rewrite unchanged runs, so the store would otherwise mix both formats.
      */
-    static final String SCHEMA = "fizeau.store/9";
+    static final String SCHEMA = "fizeau.store/10";
 
     StoreCatalog(final int next, final Collection<StorePart> parts, final Collection<StoredRun> runs) {
         this(SCHEMA, next, List.copyOf(parts), List.copyOf(runs));

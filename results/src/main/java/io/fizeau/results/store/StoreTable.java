@@ -12,7 +12,7 @@ import java.util.Locale;
  */
 public enum StoreTable {
     /** One record per run. */
-    RUNS("label VARCHAR, started_at TIMESTAMP, ended_at TIMESTAMP, complete BOOLEAN, incomplete_reason VARCHAR,"
+    RUNS("side VARCHAR, location VARCHAR, label VARCHAR, started_at TIMESTAMP, ended_at TIMESTAMP, complete BOOLEAN, incomplete_reason VARCHAR,"
             + " preset VARCHAR, topology VARCHAR, version VARCHAR, commit VARCHAR, host_name VARCHAR,"
             + " cpu VARCHAR, cpus BIGINT, kernel VARCHAR, jdk VARCHAR, command VARCHAR, hosts VARCHAR"),
     /** One record per variant of a run. */
@@ -26,14 +26,24 @@ public enum StoreTable {
             + " suite VARCHAR, lead_metric VARCHAR, scenario VARCHAR, name VARCHAR, workload VARCHAR,"
             + " transport_name VARCHAR, transport_options MAP(VARCHAR,VARCHAR), top_layer VARCHAR, plugin BOOLEAN,"
             + " congestion VARCHAR, rto_min_ns DOUBLE, link_delay_ns DOUBLE, link_loss_percent DOUBLE, link_bits_per_s DOUBLE,"
-            + " link_without_loss VARCHAR" + ", limited_by VARCHAR, evidence VARCHAR"),
+            + " link_without_loss VARCHAR, limited_by VARCHAR, evidence VARCHAR, title VARCHAR, colour VARCHAR, jdk VARCHAR,"
+            + " jvm_args VARCHAR, server_jvm_args VARCHAR"),
+
+    /** One record per row and parameter, with its value as a number if it is one. */
+    PARAMETERS("row BIGINT, parameter VARCHAR, text VARCHAR, number DOUBLE, unit VARCHAR"),
     /** One record per finding of a row. */
     FINDINGS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, kind VARCHAR, severity VARCHAR, details MAP(VARCHAR,VARCHAR), text VARCHAR"),
     /** One record per row and metric, with the value that the tables print. */
     METRICS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE, min DOUBLE, max DOUBLE,"
-            + " forks BIGINT, valid BOOLEAN, uncertain BOOLEAN, lower_bound BOOLEAN"),
+            + " forks BIGINT, valid BOOLEAN, uncertain BOOLEAN, lower_bound BOOLEAN, rescaled BOOLEAN, within_run_low DOUBLE,"
+            + " within_run_high DOUBLE, jmh_score DOUBLE, jmh_error DOUBLE, label VARCHAR, text VARCHAR"),
+
+    /** One record per row and metric that was compared with the baseline of its run. */
+    COMPARISONS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
+            + " impair VARCHAR, metric VARCHAR, baseline_row BIGINT, baseline VARCHAR, ratio DOUBLE, ratio_low DOUBLE,"
+            + " ratio_high DOUBLE, confidence DOUBLE, pairs BIGINT, verdict VARCHAR, outcome VARCHAR"),
     /** One record per fork and metric. */
     FORKS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, fork BIGINT, round BIGINT, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE,"
@@ -42,6 +52,21 @@ public enum StoreTable {
     PERCENTILES("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, latency VARCHAR, percentile DOUBLE, value_ns DOUBLE, min_ns DOUBLE, max_ns DOUBLE,"
             + " beyond BIGINT, valid BOOLEAN, uncertain BOOLEAN"),
+    /** One record per bucket of a row's merged histogram. */
+    HISTOGRAMS("row BIGINT, latency VARCHAR, value_ns DOUBLE, count BIGINT"),
+
+    /** One record per interval of a fork's latency over time. */
+    TIMELINES("row BIGINT, fork BIGINT, start_ns BIGINT, width_ns BIGINT, count BIGINT, mean_ns BIGINT, max_ns BIGINT"),
+
+    /** One record per GC pause, safepoint, host stall or injected fault of a fork's timeline. */
+    PAUSES("row BIGINT, fork BIGINT, start_ns BIGINT, kind VARCHAR, duration_ns BIGINT"),
+
+    /** One record per measurement iteration and result of a fork, in JMH's unit. */
+    ITERATIONS("row BIGINT, fork BIGINT, iteration BIGINT, result VARCHAR, unit VARCHAR, value DOUBLE"),
+
+    /** One record per chart of the report, with its description as JSON. */
+    CHARTS("chart BIGINT, name VARCHAR, title VARCHAR, description VARCHAR"),
+
     /** One record per sweep result: the maximum sustainable rate that a sweep, or one Slurm part of a sweep, found. */
     BRACKETS(
             "variant VARCHAR, transport VARCHAR, message_bytes BIGINT, impair VARCHAR, part BIGINT, sustained_per_s DOUBLE,"
