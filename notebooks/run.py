@@ -1,175 +1,152 @@
 """Executes the notebooks and writes HTML pages, or opens copies in Jupyter. run.sh selects the interpreter."""
 
+from __future__ import annotations
+
 import argparse
-import concurrent.futures
+import importlib.util
 import os
-import pathlib
 import re
-import shutil
 import sys
 import time
+from pathlib import Path
+from typing import NoReturn
 
-HERE = pathlib.Path(__file__).resolve().parent
-CELL_TIMEOUT_SECONDS = 120
+import nbclient
+import nbconvert
+import nbformat
+
+HERE = Path(__file__).resolve().parent
+CELL_TIMEOUT_SECONDS = 900
+ONE_RUN, SEVERAL_RUNS, JMH_FILES = "01", "02", "03"
 
 
-def parse_arguments():
+def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="notebooks/run.sh",
-        description="Executes the notebooks on run folders: the committed reference runs, or yours.",
-        epilog="Exit status: 0; 1 if a notebook failed; 2 for bad input.",
+        description="Executes the notebooks on their examples, or on your runs. See ./fizeau notebooks --help.",
     )
-    parser.add_argument("runs", nargs="*", metavar="RUN", help="a run, or a directory of runs")
+    parser.add_argument("runs", nargs="*", metavar="[NAME=]RUN", help="the absolute path of a run or a JMH file")
     parser.add_argument("--only", action="append", metavar="NOTEBOOK", help="a notebook by name or number, such as 02")
-    parser.add_argument("--figures", metavar="DIR", help="save the charts as SVG files in this directory")
-    parser.add_argument("--out", metavar="DIR", help="the output directory (default: notebooks/target)")
+    parser.add_argument("--out", metavar="DIR", default=HERE / "target", type=Path, help="the output directory")
     parser.add_argument("--open", action="store_true", help="start Jupyter on copies of the notebooks")
-    return parser.parse_args()
+    parser.add_argument("--update", action="store_true", help="store the outputs in the notebooks themselves")
+    arguments = parser.parse_args()
+    if arguments.update and (arguments.runs or arguments.open):
+        parser.error("--update cannot be combined with RUN or --open")
+    return arguments
 
 
-def fail(message):
+def _fail(message: str) -> NoReturn:
     print(f"notebooks: {message}", file=sys.stderr)
     sys.exit(2)
 
 
-def select_notebooks(names):
-    """Returns the named notebooks, or all. Exits if a name is unknown."""
+def _select(names: list[str], runs: list[str]) -> list[Path]:
+    """Returns the named notebooks; by default the one that suits the runs, or all without a run."""
     available = sorted(HERE.glob("[0-9]*.ipynb"))
+    if runs and not names:
+        is_jmh = all(run.endswith(".json") for run in runs)
+        names = [JMH_FILES if is_jmh else ONE_RUN if len(runs) == 1 else SEVERAL_RUNS]
     selected = []
-    for name in names or []:
-        stem = pathlib.Path(name).name.removesuffix(".ipynb")
-        matches = [n for n in available if stem == n.stem or stem.zfill(2) == n.stem[:2]]
+    for name in names:
+        stem = Path(name).name.removesuffix(".ipynb")
+        matches = [path for path in available if stem == path.stem or stem.zfill(2) == path.stem[:2]]
         if not matches:
-            fail(f"--only {name}: select one of {', '.join(n.stem for n in available)}")
+            _fail(f"--only {name}: select one of {', '.join(path.stem for path in available)}")
         selected += matches
     return selected or available
 
 
-def find_runs(names):
-    """Returns the paths of the named runs. Exits if one does not exist."""
-    import fizeau
-
-    try:
-        return fizeau.folders(*names) if names else []
-    except fizeau.Missing as error:
-        fail(str(error))
-
-
-def describe_failure(error, notebook):
-    """Returns the number of the failed cell and the end of its traceback, without ANSI colours."""
-    text = re.sub(r"\x1b\[[0-9;]*m", "", str(error))
-    lines = text.strip().splitlines()
-    cell = next((c for c in notebook.cells if any(o.output_type == "error" for o in c.get("outputs", []))), None)
-    number = notebook.cells.index(cell) + 1 if cell else "?"
-    return f"cell {number} of {len(notebook.cells)} failed:\n" + "\n".join(f"    {line}" for line in lines[-25:])
-
-
-def execute_timed(path, out):
-    """Returns the result of ``execute`` and its duration in seconds."""
-    start = time.monotonic()
-    problem = execute(path, out)
-    return problem, time.monotonic() - start
-
-
-def execute(path, out):
-    """Executes a notebook. Returns None on success, else (is_missing_data, message)."""
-    import nbclient
-    import nbconvert
-    import nbformat
-
+def _read(path: Path, runs: list[str]) -> nbformat.NotebookNode:
+    """Returns a notebook without outputs. Given runs replace its example, and the cells that only suit that."""
     notebook = nbformat.read(path, as_version=4)
+    if runs:
+        parameters = [cell for cell in notebook.cells if "parameters" in cell.metadata.get("tags", [])]
+        if not parameters:
+            _fail(f"{path.stem} measures its own run, so it cannot be combined with RUN")
+        parameters[0].source = "RUNS = [\n" + "".join(f"    {run!r},\n" for run in runs) + "]"
+        notebook.cells = [cell for cell in notebook.cells if "example" not in cell.metadata.get("tags", [])]
+    for cell in notebook.cells:
+        if cell.cell_type == "code":
+            cell.update(outputs=[], execution_count=None)
+    return notebook
+
+
+def _execute(notebook: nbformat.NotebookNode, directory: Path) -> str:
+    """Returns why a cell failed, or an empty string."""
     client = nbclient.NotebookClient(
-        notebook, timeout=CELL_TIMEOUT_SECONDS, kernel_name="python3", resources={"metadata": {"path": str(out)}}
+        notebook,
+        timeout=CELL_TIMEOUT_SECONDS,
+        kernel_name="python3",
+        record_timing=False,
+        resources={"metadata": {"path": str(directory)}},
     )
-    problem = None
     try:
         client.execute()
-    except nbclient.exceptions.CellExecutionError as error:
-        if error.ename == "Missing":
-            return True, error.evalue
-        problem = False, describe_failure(error, notebook)
     except nbclient.exceptions.CellTimeoutError:
-        problem = False, f"a cell took longer than {CELL_TIMEOUT_SECONDS} s"
-    # Omit the code, and external scripts so that the page works offline.
-    exporter = nbconvert.HTMLExporter(mathjax_url="", require_js_url="", jquery_url="", exclude_input=True, exclude_output_prompt=True)
+        return f"a cell took longer than {CELL_TIMEOUT_SECONDS} s"
+    except nbclient.exceptions.CellExecutionError as error:
+        failed = [any(output.output_type == "error" for output in cell.get("outputs", [])) for cell in notebook.cells]
+        return f"cell {failed.index(True) + 1} of {len(failed)}: {error.ename}: {error.evalue}"
+    return ""
+
+
+def _write_page(notebook: nbformat.NotebookNode, path: Path) -> None:
+    # Without external scripts, the page works offline.
+    exporter = nbconvert.HTMLExporter(mathjax_url="", require_js_url="", jquery_url="", exclude_output_prompt=True)
     title = notebook.cells[0].source.partition("\n")[0].removeprefix("# ")
     page, _ = exporter.from_notebook_node(notebook, {"metadata": {"name": title}})
-    (out / f"{path.stem}.html").write_text(re.sub(r'<script src=""></script>\s*', "", page))
-    return problem
+    path.write_text(re.sub(r'<script src=""></script>\s*', "", page), encoding="utf-8")
 
 
-def export_runs():
-    """Exports the runs once for all notebooks. Exits if the export fails."""
-    import fizeau
-
-    try:
-        return fizeau.export(fizeau.folders())
-    except (fizeau.Missing, RuntimeError) as error:
-        fail(str(error))
-
-
-def open_copies(notebooks, copies):
-    """Starts Jupyter on copies, so that experiments do not modify tracked files."""
+def _open_copies(notebooks: dict[Path, nbformat.NotebookNode], copies: Path) -> NoReturn:
+    """Starts Jupyter on copies, so that experiments modify no tracked file. An edited copy is never replaced."""
+    module = next((name for name in ("jupyterlab", "notebook") if importlib.util.find_spec(name)), None)
+    if module is None:
+        _fail("the Jupyter web interface is not installed: pip install notebook (Debian: jupyter-notebook)")
     copies.mkdir(parents=True, exist_ok=True)
-    for notebook in notebooks:
-        if not (copies / notebook.name).exists():
-            shutil.copyfile(notebook, copies / notebook.name)
-    module = "jupyterlab" if _is_installed("jupyterlab") else "notebook"
-    if not _is_installed(module):
-        fail("the Jupyter web interface is not installed: pip install notebook (Debian: jupyter-notebook)")
-    print(f"notebooks: copies in {copies}; Ctrl-C stops Jupyter", file=sys.stderr)
-    root = ["--allow-root"] if hasattr(os, "geteuid") and os.geteuid() == 0 else []
+    for path, notebook in notebooks.items():
+        copy, number = copies / path.name, 1
+        while copy.exists() and _sources(nbformat.read(copy, as_version=4)) != _sources(notebook):
+            number += 1
+            copy = copies / f"{path.stem}-{number}.ipynb"
+        if not copy.exists():
+            nbformat.write(notebook, str(copy))
+        print(f"notebooks: {copy}", file=sys.stderr)
+    print("notebooks: Ctrl-C stops Jupyter", file=sys.stderr, flush=True)
+    root = ["--allow-root"] if os.geteuid() == 0 else []
     os.execv(sys.executable, [sys.executable, "-m", module, f"--notebook-dir={copies}", *root])
 
 
-def _is_installed(module):
-    import importlib.util
-
-    return importlib.util.find_spec(module) is not None
+def _sources(notebook: nbformat.NotebookNode) -> list[str]:
+    return [cell.source for cell in notebook.cells]
 
 
-def main():
-    args = parse_arguments()
-    os.environ.setdefault("MPLBACKEND", "agg")
-    notebooks, runs = select_notebooks(args.only), find_runs(args.runs)
-    import fizeau
-
-    target = fizeau.WORK / "notebooks" / "target"
-    os.environ["FIZEAU_WORK"] = str(fizeau.WORK)  # the kernels run in another directory
-    if runs:
-        os.environ["FIZEAU_RUNS"] = os.pathsep.join(str(pathlib.Path(r).resolve()) for r in runs)
-    if args.figures:
-        os.environ["FIZEAU_FIGURES"] = str(pathlib.Path(args.figures).resolve())
-    if args.open:
-        del os.environ["MPLBACKEND"]
-        open_copies(notebooks, target / "open")
-    del os.environ["MPLBACKEND"]
-    out = pathlib.Path(args.out or target)
+def _main() -> int:
+    arguments = _parse_arguments()
+    notebooks = {path: _read(path, arguments.runs) for path in _select(arguments.only or [], arguments.runs)}
+    out = arguments.out.resolve()
+    if arguments.open:
+        _open_copies(notebooks, out / "open")
     out.mkdir(parents=True, exist_ok=True)
-    failed = 0
-    os.environ["FIZEAU_EXPORTED"] = export_runs()
-    # One thread per CPU: each notebook runs in its own kernel process.
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as executor:
-        executed = executor.map(lambda notebook: execute_timed(notebook, out), notebooks)
-        for number, notebook in enumerate(notebooks, 1):
-            print(f"[{number}/{len(notebooks)}] {notebook.stem} ... ", end="", flush=True)
-            problem, seconds = next(executed)
-            if problem is None:
-                print(f"{seconds:.0f} s, {out / (notebook.stem + '.html')}", flush=True)
-            elif problem[0] and not args.only:
-                # The runs need not contain the data for every notebook.
-                print(f"SKIPPED: {problem[1]}", flush=True)
-            else:
-                failed += 1
-                print(f"FAILED: {problem[1]}", flush=True)
-    if failed:
-        print(f"notebooks: {failed} of {len(notebooks)} failed", file=sys.stderr)
-    return 1 if failed else 0
+    os.environ.pop("MPLBACKEND", None)  # the kernel draws inline
+    failures = 0
+    # One at a time, because a notebook may measure.
+    for number, (path, notebook) in enumerate(notebooks.items(), 1):
+        print(f"[{number}/{len(notebooks)}] {path.stem} ... ", end="", flush=True)
+        start, page = time.monotonic(), out / f"{path.stem}.html"
+        problem = _execute(notebook, out)
+        _write_page(notebook, page)
+        if arguments.update and not problem:
+            nbformat.write(notebook, str(path))
+        failures += bool(problem)
+        print(f"FAILED in {problem}" if problem else f"{time.monotonic() - start:.0f} s, {page}", flush=True)
+    return 1 if failures else 0
 
 
 if __name__ == "__main__":
     try:
-        sys.exit(main())
+        sys.exit(_main())
     except KeyboardInterrupt:
         print("\nnotebooks: interrupted", file=sys.stderr)
         sys.exit(130)

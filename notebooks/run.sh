@@ -18,9 +18,8 @@ for candidate in "${FIZEAU_PYTHON:-}" python3 /usr/bin/python3; do
         break
     fi
 done
-case " $* " in *' --help '* | *' -h '*) [ -n "$python" ] || python=python3 ;; esac
 if [ -z "$python" ]; then
-    remedy="pip install -r $HERE/requirements.txt"
+    remedy="pip install '$HERE[notebooks]'"
     command -v apt >/dev/null && remedy="$APT_COMMAND (or $remedy)"
     log "no Python interpreter has $MODULES: $remedy"
     exit 2

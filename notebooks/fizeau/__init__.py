@@ -1,18 +1,29 @@
-"""Loads Fizeau runs into pandas and plots them in a common style.
+"""Loads the results of Fizeau and of JMH into pandas, and draws them with matplotlib.
 
-All values, validity flags and verdicts come from ``./fizeau export``, ``show`` and ``compare``. This package
-plots one point or line per row and marks invalid rows.
+>>> r = fizeau.load(xeon="runs/a", epyc=["runs/b", "runs/c"])
+>>> r.plot("p99", x="rate", hue="transport", col="run")
+>>> r.compare(baseline="tcp-nio").to_latex()
 
-It reads the runs passed to ``load``. The default is the environment variable FIZEAU_RUNS (a directory of runs, or a
-colon-separated list of runs), and then ``results/reference`` next to the launcher.
+The launcher ``fizeau`` reads the runs, and computes every value, interval, verdict and chart. This package
+selects and draws them. It finds the launcher through ``FIZEAU_HOME``, next to its own directory, or on ``PATH``.
 """
 
-from .charts import (
-    count_axis, count_text, legend, mark_invalid, percentile_axis, percentile_chart, percentile_position,
-    plot_lines, plot_percentiles, plot_ranges, plot_ratio, range_chart, ratio_axis, save, series_label, series_style,
-    set_title, sizes_axis, style, time_axis, time_text,
-)
-from .tables import (
-    WORK, Data, Missing, across, compare, export, fizeau, folders, left_aligned, load, outcome, read, scenarios,
-    shared_title, show,
-)
+from ._charts import Chart, Charts
+from ._comparison import Comparison
+from ._experiment import run, sweep
+from ._launcher import FizeauError, reference
+from ._results import Results, load
+from ._theme import set_theme
+
+__all__ = [
+    "Chart",
+    "Charts",
+    "Comparison",
+    "FizeauError",
+    "Results",
+    "load",
+    "reference",
+    "run",
+    "set_theme",
+    "sweep",
+]

@@ -13,7 +13,7 @@ final class ConsoleMessages {
 
     /** Returns a reporter that prints the progress of long operations to the error output. */
     static ExportProgress progress(final PrintWriter err) {
-        return new ExportProgress(line -> printPrefixed(err, line), System::nanoTime);
+        return new ExportProgress(line -> print(err, line), System::nanoTime);
     }
 
     /** Prints all errors, one per line, because the user must fix each of them. */

@@ -1,5 +1,7 @@
 package io.fizeau.results.cli;
 
+import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +21,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "notebooks",
         description =
-                "Executes Jupyter notebooks on runs, and writes them as HTML pages. Two runs are compared with each"
-                        + " other. Otherwise, every notebook for which the runs have data is executed.",
+                "Executes the Jupyter notebook that suits one run, several runs or JMH files, and writes it as an HTML page."
+                        + " Without a run, all notebooks are executed on their examples, and the last one measures for a minute.",
         footer = {
             "",
             "Needs Python with Jupyter, pandas and matplotlib; see notebooks/README.md.",
@@ -29,13 +31,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class NotebooksCommand implements Callable<Integer> {
-    private static final String COMPARISON_NOTEBOOK = "05_compare_two_runs";
-
     @Parameters(
-            paramLabel = "RUN",
+            paramLabel = "[NAME=]RUN",
             arity = "0..*",
-            description = "run folders, packed runs or directories of them, names or labels under --runs, or '"
-                    + RunResolver.LATEST + "'; of two runs, the first is the baseline (default: the reference runs)")
+            description = "the runs or JMH files, as for 'fizeau compare'")
     private List<String> runs = new ArrayList<>();
 
     @Mixin
@@ -51,14 +50,14 @@ public final class NotebooksCommand implements Callable<Integer> {
     @Option(names = "--out", paramLabel = "DIR", description = "the directory of the pages (default: notebooks/target)")
     private @Nullable Path out;
 
-    @Option(names = "--figures", paramLabel = "DIR", description = "also save the charts as SVG files")
-    private @Nullable Path figures;
-
     @Option(names = "--open", description = "start Jupyter on copies of the notebooks, instead of writing pages")
     private boolean isInteractive;
 
     @Option(names = "--home", hidden = true, defaultValue = "${sys:fizeau.home:-.}")
     private Path home = Path.of(".");
+
+    @Option(names = "--work", hidden = true, defaultValue = RunsDirectoryOption.WORK_DIRECTORY)
+    private Path workDirectory = Path.of(".");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -81,19 +80,17 @@ public final class NotebooksCommand implements Callable<Integer> {
             throw new ResultsException(script + " does not exist: start this command with the launcher ./fizeau");
         }
         final List<String> command = new ArrayList<>(List.of("sh", script.toString()));
-        (notebooks.isEmpty() && runs.size() == 2 ? List.of(COMPARISON_NOTEBOOK) : notebooks)
-                .forEach(notebook -> command.add("--only=" + notebook));
-        if (out != null) {
-            command.add("--out=" + out);
-        }
-        if (figures != null) {
-            command.add("--figures=" + figures);
-        }
+        notebooks.forEach(notebook -> command.add("--only=" + notebook));
+        command.add("--out=" + (out == null ? workDirectory.resolve("notebooks/target") : out));
         if (isInteractive) {
             command.add("--open");
         }
-        runs.forEach(
-                run -> command.add(runsDirectory.resolve(run).toAbsolutePath().toString()));
+        command.add("--");
+        for (final RunArgument run : runsDirectory.resolveAll(runs)) {
+            RunFiles.open(run.location()); // rejects a missing run before Jupyter starts
+            command.add((run.name().isEmpty() ? "" : run.name() + '=')
+                    + run.location().toAbsolutePath());
+        }
         return command;
     }
 }

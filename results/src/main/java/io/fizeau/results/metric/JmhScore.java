@@ -18,7 +18,7 @@ public record JmhScore(double score, double error) {
     /** Returns JMH's result for a metric. It is empty if the metric is derived, or if the forks come from several JMH runs. */
     public static Optional<JmhScore> of(final Row row, final Metric metric) {
         final List<ForkResult> forks = row.successfulForks();
-        if (row.suite().isPresent() || forks.isEmpty()) {
+        if (forks.isEmpty()) {
             return Optional.empty();
         }
         final JmhResult result = forks.get(0).result().orElseThrow();

@@ -243,7 +243,9 @@ final class RunRecords {
                 textOrNull(name),
                 textOrNull(text),
                 number.map(ParsedNumber::value).orElse(null),
-                textOrNull(number.map(ParsedNumber::unit).orElse("")));
+                name.equals(WorkloadLabel.MESSAGE_BYTES)
+                        ? "B"
+                        : textOrNull(number.map(ParsedNumber::unit).orElse("")));
     }
 
     private void addComparison(final long rowIndex, final Scenario scenario, final MetricComparison comparison) {

@@ -45,7 +45,7 @@ class ExportCommandTest {
     private List<String> errorLines() {
         return err.toString()
                 .lines()
-                .filter(line -> !line.matches("fizeau: read \\d+ of \\d+ runs"))
+                .filter(line -> !line.matches("read \\d+ of \\d+ runs"))
                 .toList();
     }
 

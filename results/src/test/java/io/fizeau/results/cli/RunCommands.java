@@ -66,7 +66,7 @@ final class RunCommands {
                 out.toString(),
                 err.toString()
                         .lines()
-                        .filter(line -> !line.matches("fizeau: read \\d+ of \\d+ runs"))
+                        .filter(line -> !line.matches("read \\d+ of \\d+ runs"))
                         .toList());
     }
 }

@@ -1,0 +1,401 @@
+"""Draws chart descriptions with matplotlib. ``docs/reference/store.md`` defines their format."""
+
+from __future__ import annotations
+
+import math
+import textwrap
+from collections.abc import Sequence
+from typing import NamedTuple
+
+import matplotlib.pyplot as plt
+import numpy as np
+from matplotlib import dates, ticker, transforms
+from matplotlib.artist import Artist
+from matplotlib.axes import Axes
+from matplotlib.axis import Axis
+from matplotlib.lines import Line2D
+
+from . import _text
+
+INVALID, VALID, UNCERTAIN, UNSUSTAINED = range(4)
+MAX_PANELS = 36
+
+_DASHES = ("-", (0, (5, 2)), (0, (5, 2, 1, 2)), (0, (2, 2)), (0, (8, 2)))
+_MARKERS = "os^Dv<>Ph*"
+_MAX_MARKED_POINTS, _MAX_BANDS = 40, 6
+_POINTS_PER_INCH = 72
+# The mean width of a character and the distance of two lines, relative to the font size.
+_CHARACTER_WIDTH, _LINE_HEIGHT = 0.58, 1.5
+# A narrower figure has its legend below the axes.
+_MIN_WIDTH_FOR_SIDE_LEGEND = 6
+
+
+class Mark(NamedTuple):
+    """One point of a line. Without ``y`` it is a gap."""
+
+    x: float
+    y: float = math.nan
+    low: float = math.nan
+    high: float = math.nan
+    kind: int = VALID
+    note: str = ""
+    row: int | None = None
+
+
+def panels(charts: Sequence[dict], ax: Axes | None = None, columns: int | None = None, share: bool = False) -> Axes | np.ndarray:
+    """Draws each chart on its own axes, with one legend. Returns the axes, as an array if there are several."""
+    if ax is not None and len(charts) > 1:
+        raise ValueError(f"these are {len(charts)} panels, but ax holds one: omit ax, or select rows with query()")
+    if len(charts) > MAX_PANELS:
+        raise ValueError(f"these are {len(charts)} panels; the limit is {MAX_PANELS}: select rows with query()")
+    columns = min(columns or (3 if len(charts) == 3 and share else 2), len(charts))
+    axes = [ax] if ax is not None else _new_axes(charts, columns, share)
+    figure = axes[0].figure
+    if ax is not None and getattr(figure, "get_layout_engine", lambda: True)() is None:
+        figure.set_layout_engine("constrained")  # makes room for the legend
+    handles = {}
+    for each, chart in zip(axes, charts):
+        handles.update(_draw_lines(each, chart))
+    for each, chart in zip(axes, charts):
+        peers = charts if share else [chart]
+        _format(each, chart, peers)
+    if share:
+        for index, each in enumerate(axes):
+            if index % columns:
+                each.set_ylabel("")
+    handles.update(_special_handles(charts))
+    width = _inches(axes[0]) * columns
+    is_beside = width >= _MIN_WIDTH_FOR_SIDE_LEGEND and not any(_side_notes(chart, width) for chart in charts)
+    _legend(axes, columns, handles, is_beside, may_grow=ax is None)
+    return axes[0] if len(axes) == 1 else np.array(axes, dtype=object)
+
+
+def _marks(line: dict) -> list[Mark]:
+    return [Mark(*mark) for mark in line["marks"]]
+
+
+def _side_notes(chart: dict, inches: float) -> dict[float, str]:
+    """Returns the texts that stand to the right of a horizontal chart, by position."""
+    notes = {}
+    for line in chart["lines"] if chart.get("horizontal") else []:
+        for mark in _marks(line):
+            if mark.note:
+                notes.setdefault(mark.x, []).append(mark.note)
+    return {x: _wrap("; ".join(dict.fromkeys(texts)), 0.4 * inches) for x, texts in notes.items()}
+
+
+def _font_inches() -> float:
+    return plt.rcParams["font.size"] / _POINTS_PER_INCH
+
+
+def _inches(ax: Axes) -> float:
+    """Returns the width of an axes' share of its figure, including the labels."""
+    spec = ax.get_subplotspec() if hasattr(ax, "get_subplotspec") else None
+    fraction = len(spec.colspan) / spec.get_gridspec().ncols if spec else ax.get_position().width
+    return fraction * ax.figure.bbox.width / ax.figure.dpi
+
+
+def _wrap(text: str, inches: float) -> str:
+    width = max(12, int(inches / (_CHARACTER_WIDTH * _font_inches())))
+    first, comma, second = text.rpartition(", ")
+    if len(text) > width and comma and max(len(first), len(second)) < width:
+        return f"{first},\n{second}"
+    return textwrap.fill(text, width, max_lines=4, placeholder="...")
+
+
+def _category_names(chart: dict, inches: float) -> list[str]:
+    room = 0.42 * inches if chart.get("horizontal") else 0.7 * inches / max(1, len(chart["names"]))
+    return [_wrap(name, room) for name in chart["names"]]
+
+
+def _height(chart: dict, width: float) -> float:
+    if not chart.get("horizontal"):
+        return plt.rcParams["figure.figsize"][1]
+    offsets = {round(mark.x - round(mark.x), 3) for line in chart["lines"] for mark in _marks(line)}
+    name_lines = max(name.count("\n") + 1 for name in _category_names(chart, width))
+    note_lines = max((note.count("\n") + 1 for note in _side_notes(chart, width).values()), default=0.6)
+    lines = max(name_lines, len(offsets) * note_lines, 1.3)
+    return (5 + len(chart["names"]) * lines) * _LINE_HEIGHT * _font_inches()
+
+
+def _new_axes(charts: Sequence[dict], columns: int, share: bool) -> list[Axes]:
+    width = plt.rcParams["figure.figsize"][0]
+    if width >= _MIN_WIDTH_FOR_SIDE_LEGEND:
+        width = max(width, 7.5) * (1 + 0.3 * (columns - 1))
+    rows = math.ceil(len(charts) / columns)
+    height = max(_height(chart, width / columns) for chart in charts)
+    if len(charts) > 1 and not charts[0].get("horizontal"):
+        height *= 0.8 if rows == 1 else 0.65
+    figure, grid = plt.subplots(
+        rows, columns, figsize=(width, rows * height), layout="constrained", squeeze=False, sharex=share, sharey=share
+    )
+    for unused in grid.flat[len(charts) :]:
+        unused.remove()
+    axes = list(grid.flat[: len(charts)])
+    for ax in axes:
+        ax.spines[["top", "right"]].set_visible(False)
+        ax.tick_params(labelbottom=True)
+    figure.align_labels()
+    return axes
+
+
+def _position(percentile: float, chart: dict) -> float:
+    """Returns the place of a percentile on a log 1/(1-q) axis. The maximum follows the highest other one."""
+    if percentile < 100:
+        return -math.log10(1 - percentile / 100)
+    others = [mark[0] for line in chart["lines"] for mark in line["marks"] if mark[0] < 100]
+    return math.floor(_position(max(others, default=0), chart) + 1e-9) + 1
+
+
+def _draw_lines(ax: Axes, chart: dict) -> dict:
+    """Returns the legend's handle for each name."""
+    handles, stacked = {}, {}
+    is_percentile = chart["x"]["scale"] == "percentile"
+    for line in chart["lines"]:
+        marks = _marks(line)
+        if is_percentile:
+            end = _position(100, chart)
+            marks = [mark._replace(x=end if mark.x >= 100 else _position(mark.x, chart)) for mark in marks]
+        if line["kind"] == "intervals":
+            handle = _draw_intervals(ax, line, marks)
+        elif line["kind"] == "reference":
+            handle = _draw_reference(ax, chart, line, marks)
+        elif line["kind"] == "bars":
+            handle = _draw_bars(ax, chart, line, marks, stacked)
+        elif is_percentile:
+            handle = _draw_percentiles(ax, line, marks, len(chart["lines"]) <= _MAX_BANDS)
+        else:
+            handle = _draw_points(ax, chart, line, marks)
+        if line["name"] and handle is not None:
+            handles.setdefault(line["name"], handle)
+    for x, note in _side_notes(chart, _inches(ax)).items():
+        ax.annotate(
+            _text.label(note),
+            (1, x),
+            (6, 0),
+            xycoords=("axes fraction", "data"),
+            textcoords="offset points",
+            va="center",
+        )
+    return handles
+
+
+def _columns(marks: Sequence[Mark]) -> np.ndarray:
+    """Returns x, y, low, high and kind. A mark without a range has that of its value."""
+    x, y, low, high, kind = np.array([mark[:5] for mark in marks], dtype=float).reshape(-1, 5).T
+    return np.array([x, y, np.fmin(low, y), np.fmax(high, y), kind])
+
+
+def _draw_intervals(ax: Axes, line: dict, marks: Sequence[Mark]) -> Artist | None:
+    spans = [
+        ax.axvspan(start.x, end.x, color=line["colour"], alpha=0.15, linewidth=0)
+        for start, end in zip(marks[::2], marks[1::2])
+    ]
+    return spans[0] if spans else None
+
+
+def _draw_reference(ax: Axes, chart: dict, line: dict, marks: Sequence[Mark]) -> Artist | None:
+    draw = ax.axvline if chart.get("horizontal") else ax.axhline
+    dashes = _DASHES[line["style"] % len(_DASHES)]
+    drawn = [draw(mark.y, color=line["colour"], linestyle=dashes, linewidth=0.8, zorder=1.5) for mark in marks]
+    return drawn[0] if drawn else None
+
+
+def _draw_bars(ax: Axes, chart: dict, line: dict, marks: Sequence[Mark], stacked: dict) -> Artist | None:
+    marks = [mark for mark in marks if not math.isnan(mark.y)]
+    x, y, _, _, kind = _columns(marks)
+    positions = np.unique([mark[0] for each in chart["lines"] if each["kind"] == "bars" for mark in each["marks"]])
+    thickness = min([0.7, *0.9 * np.diff(positions)])
+    base = np.array([stacked.get(each, 0) for each in x])
+    stacked.update(zip(x, base + y))
+    bars = (ax.barh if chart.get("horizontal") else ax.bar)(x, y, thickness, base, color=line["colour"])
+    _draw_crosses(ax, chart, x, base + y, kind)
+    return bars[0] if marks else None
+
+
+def _draw_percentiles(ax: Axes, line: dict, marks: Sequence[Mark], has_band: bool) -> Line2D:
+    x, y, low, high, kind = _columns(marks)
+    certain = next((index for index, mark in enumerate(marks) if mark.kind == UNCERTAIN), len(marks))
+    dashes = _DASHES[line["style"] % len(_DASHES)]
+    if has_band:
+        ax.fill_between(x, low, high, color=line["colour"], alpha=0.12, linewidth=0)
+    (solid,) = ax.plot(x[:certain], y[:certain], color=line["colour"], linestyle=dashes)
+    ax.plot(x[max(0, certain - 1) :], y[max(0, certain - 1) :], color=line["colour"], linestyle=(0, (1, 1.5)))
+    if (kind == INVALID).any():
+        _draw_crosses(ax, {}, x[-1:], y[-1:], np.array([INVALID]))
+    return solid
+
+
+def _draw_points(ax: Axes, chart: dict, line: dict, marks: Sequence[Mark]) -> Line2D:
+    x, y, low, high, kind = _columns(marks)
+    is_horizontal, shape, colour = bool(chart.get("horizontal")), line["kind"], line["colour"]
+    marker = _MARKERS[line.get("marker", line["style"]) % len(_MARKERS)]
+    if shape == "model":
+        tick = {"marker": "|" if is_horizontal else "_", "markersize": 2.6 * plt.rcParams["lines.markersize"]}
+        style = {"linestyle": "", "markeredgewidth": 1.6, **tick} if "names" in chart else {"linestyle": ":"}
+    elif shape == "events":
+        style = {"linestyle": "", "marker": "o", "fillstyle": "none", "markeredgewidth": 0.8}
+    elif shape == "points":
+        style = {"linestyle": "", "marker": marker}
+    else:
+        has_markers = len(marks) <= _MAX_MARKED_POINTS
+        style = {"linestyle": _DASHES[line["style"] % len(_DASHES)], "marker": marker if has_markers else ""}
+    if shape == "measured":
+        (ax.fill_betweenx if is_horizontal else ax.fill_between)(x, low, high, color=colour, alpha=0.15, linewidth=0)
+    elif shape in ("errorbars", "points") and (low < high).any():
+        (ax.hlines if is_horizontal else ax.vlines)(x, low, high, color=colour, linewidth=1)
+    (drawn,) = ax.plot(*((y, x) if is_horizontal else (x, y)), color=colour, **style)
+    hollow = (x[kind == UNCERTAIN], y[kind == UNCERTAIN])
+    if len(hollow[0]):
+        ax.plot(*hollow[:: -1 if is_horizontal else 1], color=colour, linestyle="", marker=marker, mfc="white")
+    _draw_crosses(ax, chart, x, y, kind)
+    return drawn
+
+
+def _cross() -> dict:
+    return {"color": "black", "linestyle": "", "marker": "x", "markersize": 1.5 * plt.rcParams["lines.markersize"]}
+
+
+def _draw_crosses(ax: Axes, chart: dict, x: np.ndarray, y: np.ndarray, kind: np.ndarray) -> None:
+    crossed = np.isin(kind, (INVALID, UNSUSTAINED))
+    if crossed.any():
+        ax.plot(*(x[crossed], y[crossed])[:: -1 if chart.get("horizontal") else 1], **_cross())
+
+
+def _special_handles(charts: Sequence[dict]) -> dict:
+    kinds = {mark.kind for chart in charts for line in chart["lines"] for mark in _marks(line)}
+    handles = {}
+    if UNCERTAIN in kinds:
+        is_curve = charts[0]["x"]["scale"] == "percentile"
+        style = {"linestyle": (0, (1, 1.5))} if is_curve else {"linestyle": "", "marker": "o", "mfc": "white"}
+        handles["uncertain"] = Line2D([], [], color="black", **style)
+    crosses = [name for kind, name in ((INVALID, "invalid"), (UNSUSTAINED, "not sustained")) if kind in kinds]
+    if crosses:
+        handles[" or ".join(crosses)] = Line2D([], [], **_cross())
+    return handles
+
+
+def _format(ax: Axes, chart: dict, peers: Sequence[dict]) -> None:
+    is_horizontal, inches = bool(chart.get("horizontal")), _inches(ax)
+    x_axis, y_axis = (ax.yaxis, ax.xaxis) if is_horizontal else (ax.xaxis, ax.yaxis)
+    lines = [line for peer in peers for line in peer["lines"]]
+    _format_numbers(y_axis, chart["y"], [])
+    if chart["y"]["scale"] == "linear" and "covered" not in chart["y"]:
+        _include_zero(y_axis)
+    if chart["x"]["scale"] == "names":
+        names = _category_names(chart, inches)
+        x_axis.set_ticks(range(len(names)), [_text.label(name) for name in names])
+        limits = (-0.5, len(names) - 0.5)
+        ax.set(**{"ylim": limits[::-1]} if is_horizontal else {"xlim": limits})
+    elif chart["x"]["scale"] == "percentile":
+        _format_percentiles(ax, chart, inches)
+    elif chart["x"]["unit"] == "date":
+        locator = dates.AutoDateLocator()
+        x_axis.set(major_locator=locator, major_formatter=dates.ConciseDateFormatter(locator))
+    else:
+        measured = {mark[0] for line in lines if line["kind"] in ("measured", "errorbars") for mark in line["marks"]}
+        _format_numbers(x_axis, chart["x"], sorted(measured))
+    height = ax.get_position().height * ax.figure.bbox.height / ax.figure.dpi
+    if not is_horizontal:
+        x_axis.set_label_text(_text.label(_wrap(_axis_label(chart["x"]), 0.8 * inches)))
+    y_axis.set_label_text(_text.label(_wrap(_axis_label(chart["y"]), 0.55 * inches if is_horizontal else height)))
+    y_axis.grid(True, color="#dddddd", linewidth=0.6)
+    x_axis.grid(chart["x"]["scale"] != "names")
+    ax.tick_params(grid_color="#dddddd", grid_linewidth=0.6)
+    ax.set_axisbelow(True)
+    title = _wrap(chart["title"].removesuffix("."), (0.55 if is_horizontal else 0.7) * inches)
+    ax.set_title(_text.label(title), loc="left", fontsize="medium")
+
+
+def _axis_label(axis: dict) -> str:
+    return axis["label"] + (" (Mbit/s)" if axis["unit"] == "mbit" else "")
+
+
+def _set_limits(axis: Axis, low: float, high: float) -> None:
+    axis.axes.set(**{f"{axis.axis_name}lim": (low, high)})
+
+
+def _include_zero(axis: Axis) -> None:
+    low, high = axis.get_data_interval()
+    if low >= 0 and high > 0:
+        _set_limits(axis, -0.02 * high if low == 0 and axis.axis_name == "y" else 0, 1.05 * high)
+
+
+def _format_percentiles(ax: Axes, chart: dict, inches: float) -> None:
+    """Sets a tick at the maximum, and at as many percentiles as fit, starting with the most common ones."""
+    end = _position(100, chart)
+    character = _CHARACTER_WIDTH * _font_inches() * end / (0.55 * inches)  # in units of the axis
+    candidates = {"max": end, "99": 2, "50": _position(50, chart), "90": 1}
+    candidates.update({"99." + "9" * (nines - 2): nines for nines in range(3, end)})
+    ticks = {}
+    for name, place in candidates.items():
+        is_free = all(abs(place - other) > (len(name) + len(text)) / 2 * character for text, other in ticks.items())
+        if is_free and place <= end:
+            ticks[name] = place
+    ax.set_xticks(list(ticks.values()), list(ticks))
+
+
+def _format_numbers(axis: Axis, description: dict, positions: Sequence[float]) -> None:
+    """Formats a numeric axis. It has a tick at each of a few positions if their labels fit."""
+    is_log = description["scale"] == "log" and axis.get_data_interval()[1] > 0
+    if is_log and axis.get_scale() != "log":
+        axis.axes.set(**{f"{axis.axis_name}scale": "log"})
+    low, high = axis.axes.get_xlim() if axis.axis_name == "x" else axis.axes.get_ylim()
+    covered = description.get("covered", [])
+    if covered:
+        margin = 1.2 if is_log else 1
+        low, high = min(low, min(covered) / margin), max(high, max(covered) * margin)
+    if is_log and high / low < 1.2:  # the ticks would have equal labels
+        low, high = low / 1.1, high * 1.1
+    _set_limits(axis, low, high)
+    is_narrow = axis.axis_name == "x" and _inches(axis.axes) < 45 * _font_inches()
+    spread = np.log(positions) if is_log and len(positions) and positions[0] > 0 else np.array(positions)
+    digits = 3
+    if len(spread) > 1 and np.diff(spread).min() >= np.ptp(spread) / (4.5 if is_narrow else 8.5):
+        locator, digits = ticker.FixedLocator(positions), 4
+    elif not is_log or high / low < 4:
+        locator = ticker.MaxNLocator(4 if is_narrow else 6, steps=[1, 2, 5, 10])
+    else:
+        decades = math.log10(high / low) * (1.5 if is_narrow else 1)
+        multiples = (1, 2, 5) if decades < 1.7 else (1, 3) if decades < 3 else (1,)
+        locator = ticker.LogLocator(subs=multiples, numticks=20 if len(multiples) > 1 else 7)
+    axis.set_major_locator(locator)
+    axis.set_minor_locator(ticker.NullLocator())
+    unit = "count" if description["unit"] == "mbit" else description["unit"]
+    axis.set_major_formatter(lambda value, _: _text.label(_text.number(value, unit, digits)))
+
+
+def _legend(axes: Sequence[Axes], columns: int, handles: dict, is_beside: bool, may_grow: bool) -> None:
+    """Puts the legend outside the axes, where it covers no data."""
+    if not handles:
+        return
+    figure, font = axes[0].figure, _font_inches()
+    width = _inches(axes[0]) * columns
+    labels = [_wrap(name, 0.3 * width if is_beside else 0.6 * width) for name in handles]
+    text_lines = sum(label.count("\n") + 1 for label in labels)
+    # A legend ignores a label that starts with an underscore.
+    arguments = (list(handles.values()), [_text.label(" " * label.startswith("_") + label) for label in labels])
+    if is_beside:
+        owner = axes[columns - 1]
+        legend = owner.legend(*arguments, loc="upper left", bbox_to_anchor=(1.01, 1), borderaxespad=0, frameon=False)
+        if may_grow and len(axes) == columns:
+            figure.set_figheight(max(figure.get_figheight(), (text_lines + 4) * _LINE_HEIGHT * font))
+        elif may_grow:  # the legend may be taller than its row
+            legend.set_in_layout(False)
+            needed = legend.get_window_extent().width / figure.bbox.width
+            figure.get_layout_engine().set(rect=(0, 0, 0.98 - needed, 1))
+        return
+    longest = max(len(line) for label in labels for line in label.split("\n"))
+    count = max(1, min(len(labels), int(0.85 * width / ((longest * _CHARACTER_WIDTH + 3.2) * font))))
+    options = {"ncol": count, "frameon": False, "columnspacing": 1, "handlelength": 1.6, "handletextpad": 0.5}
+    if may_grow:
+        needed = (math.ceil(text_lines / count) + 0.6) * _LINE_HEIGHT * font
+        figure.set_figheight(figure.get_figheight() + needed)
+        figure.legend(*arguments, loc="lower center", borderaxespad=0, **options)
+        fraction = needed / figure.get_figheight()
+        figure.get_layout_engine().set(rect=(0, fraction, 1, 1 - fraction))
+    else:
+        label_lines = axes[0].get_xlabel().count("\n") + 1
+        offset = transforms.ScaledTranslation(0, -(1.8 + 1.3 * label_lines) * font, figure.dpi_scale_trans)
+        anchor = axes[0].transAxes + offset
+        axes[0].legend(*arguments, loc="upper center", bbox_to_anchor=(0.5, 0), bbox_transform=anchor, **options)

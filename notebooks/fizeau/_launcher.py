@@ -1,0 +1,75 @@
+"""Finds and calls the launcher. Runs are untrusted, so only the launcher opens their files."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+from collections.abc import Iterable
+from pathlib import Path
+
+from ._text import unknown
+
+# The exit status for input that cannot be read or run.
+BAD_INPUT = 2
+# The exit statuses with a result: success, a regression or a failed fork, and an undecided gate.
+HAS_RESULT = (0, 1, 3)
+
+
+class FizeauError(RuntimeError):
+    """The launcher is missing, or has rejected its input. The message is its own, and says what to do."""
+
+
+def home() -> Path:
+    """Returns the directory of the launcher."""
+    if os.environ.get("FIZEAU_HOME"):
+        candidates = [Path(os.environ["FIZEAU_HOME"])]
+    else:
+        on_path = shutil.which("fizeau")
+        candidates = [Path(__file__).resolve().parents[2], *([Path(on_path).resolve().parent] if on_path else [])]
+    for directory in candidates:
+        if (directory / "fizeau").is_file():
+            return directory.resolve()
+    raise FizeauError("the launcher was not found: set FIZEAU_HOME to the directory that contains ./fizeau")
+
+
+def work() -> Path:
+    """Returns the parent of the launcher's outputs. A release never writes to its installation."""
+    return Path(os.environ.get("FIZEAU_WORK") or ".").resolve() if (home() / "lib").is_dir() else home()
+
+
+def reference(name: str) -> Path:
+    """Returns the path of a run that comes with Fizeau, such as ``overview``, ``sweep`` or ``balancing``.
+
+    Raises ``ValueError`` for an unknown name, and lists the known ones.
+    """
+    runs = {path.stem: path for path in sorted((home() / "results" / "reference").glob("*.zip"))}
+    if name not in runs:
+        raise ValueError(unknown("reference run", name, runs))
+    return runs[name]
+
+
+def start(arguments: Iterable[object], **streams: object) -> subprocess.Popen:
+    """Starts the launcher. The commands that it prints name it without a directory."""
+    return subprocess.Popen(
+        [str(home() / "fizeau"), *map(str, arguments)],
+        stdin=subprocess.DEVNULL,
+        encoding="utf-8",
+        errors="replace",
+        env={"FIZEAU_COMMAND": "fizeau", **os.environ},
+        **streams,
+    )
+
+
+def call(*arguments: object, accepted: tuple[int, ...] = HAS_RESULT) -> subprocess.CompletedProcess:
+    """Runs a command to its end. Raises ``FizeauError`` unless its exit status is accepted."""
+    with start(arguments, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
+        try:
+            output, errors = process.communicate()
+        except BaseException:
+            process.terminate()
+            process.communicate()
+            raise
+    if process.returncode not in accepted:
+        raise FizeauError(errors.strip() or f"fizeau {arguments[0]} exited with status {process.returncode}")
+    return subprocess.CompletedProcess(process.args, process.returncode, output, errors)

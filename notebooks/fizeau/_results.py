@@ -1,0 +1,393 @@
+"""Loads the tables of ``fizeau export``."""
+
+from __future__ import annotations
+
+import functools
+import io
+import json
+import os
+import shutil
+import tempfile
+import warnings
+import weakref
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Union
+
+import numpy as np
+import pandas as pd
+from matplotlib.axes import Axes
+
+from . import _draw, _launcher, _plot, _text
+from ._charts import Chart, Charts, restricted
+from ._comparison import Comparison
+
+Run = Union[str, os.PathLike]
+
+_KEY = ["run", "row"]
+_TABLES = [
+    *("comparisons", "findings", "forks", "histograms", "iterations", "pauses", "percentiles", "timelines"),
+    *("brackets", "variants"),
+]
+# The export repeats these columns of a row in other tables. Here the parameters replace them.
+_REPEATED = ["benchmark", "variant", "transport", "message_bytes", "rate", "impair"]
+_LEADING = ["run", "side", "suite", "benchmark", "name"]
+_TRAILING = [
+    *("title", "mode", "jdk", "jvm_args", "wait_strategy", *_plot.LINK_COLUMNS),
+    *("limited_by", "reasons", "lead_metric", "colour", "started_at", "row"),
+]
+_VALUES = ["metric", "value", "low", "high", "unit", "valid", "uncertain", "lower_bound"]
+_DETAILS = ["interval", "min", "max", "forks", "rescaled", "jmh_score", "jmh_error", "better", "label", "text"]
+# A name such as 1 or true must stay text, and a column without any value must keep its type.
+_TEXT_COLUMNS = """run side label jdk commit location name title scenario suite benchmark benchmark_full mode jvm_args
+    parameter text unit metric metric_label lead_metric result baseline baseline_run value_text outcome interval reasons
+    description latency kind variant transport impair limited_by wait_strategy""".split()
+
+
+def load(*runs: Run | Iterable[Run], **sides: Run | Iterable[Run]) -> Results:
+    """Reads runs of Fizeau and JSON files of JMH.
+
+    A run is a run folder, a ZIP archive of one, a JMH file, a directory of these, the name or label of a run in
+    ``results/runs``, or ``"latest"``, which is the default.
+
+    Args:
+        *runs: runs, or lists of them. They are named by their label, or by what differs, such as the CPU or the JDK.
+        **sides: runs by name. The runs of a list form one side of a comparison, and are numbered.
+
+    Raises:
+        FizeauError: if a run does not exist or cannot be read. An unreadable run in a directory, or a copy of another
+            run, is skipped with a warning.
+    """
+    arguments = [os.fspath(run) for each in runs for run in _listed(each)]
+    for name, each in sides.items():
+        if "=" in name:
+            raise ValueError(f"the name {name!r} must not contain '='")
+        arguments += [f"{name}={os.fspath(run)}" for run in _listed(each)]
+    if not arguments and (runs or sides):
+        raise ValueError("the list of runs is empty")
+    export = _Export(arguments or ["latest"])
+    return Results(export, export.rows)
+
+
+def _listed(runs: Run | Iterable[Run]) -> list[str | os.PathLike]:
+    return [os.path.expanduser(run) for run in ([runs] if isinstance(runs, (str, os.PathLike)) else runs)]
+
+
+def _read_csv(source: object, **types: type) -> pd.DataFrame:
+    types = {**dict.fromkeys(_TEXT_COLUMNS, str), **types}
+    return pd.read_csv(source, dtype=types, keep_default_na=False, na_values=[""], float_precision="round_trip")
+
+
+class _Export:
+    """A temporary CSV export, whose tables are read on demand."""
+
+    def __init__(self, arguments: list[str]) -> None:
+        self.directory = Path(tempfile.mkdtemp(prefix="fizeau-export-"))
+        weakref.finalize(self, shutil.rmtree, self.directory, ignore_errors=True)
+        self._tables = {}
+        process = _launcher.call(
+            "export", "--format", "csv", "--out", self.directory, "--", *arguments, accepted=(0, _launcher.BAD_INPUT)
+        )
+        count = len(self.table("runs")) if (self.directory / "runs.csv").exists() else 0
+        if process.returncode != 0 and count < len(arguments):
+            raise _launcher.FizeauError(process.stderr.replace(f"{self.directory}: ", "").strip())
+        for line in process.stderr.splitlines():
+            if line.startswith("fizeau: "):
+                warnings.warn(line, stacklevel=3)
+        self.runs = self.table("runs").assign(started_at=_times, ended_at=lambda runs: _times(runs, "ended_at"))
+        self.units = {"started_at": "date", "link_delay_ns": "ns", "link_loss_percent": "%", "link_bits_per_s": "bit/s"}
+        parameters = self._parameters()
+        self.parameters = list(parameters.columns.drop(_KEY))
+        rows = self.table("rows").drop(columns=_REPEATED[1:]).merge(self.runs[["run", "side", "started_at"]], on="run")
+        rows["benchmark"] = rows.benchmark.where(
+            rows.groupby("benchmark").benchmark_full.transform("nunique") == 1, rows.benchmark_full
+        )
+        rows["name"] = rows.name.fillna(rows.benchmark)
+        rows["mode"] = rows["mode"].where(rows.suite.isna())  # in a suite, JMH's mode only drives the load
+        self.identities = rows[[*_KEY, "benchmark_full", "params"]]
+        self.rows = rows[[*_LEADING, *_TRAILING, "valid"]].merge(parameters, on=_KEY, how="left")
+        self.rows = self.rows[[*_LEADING, *self.parameters, *_TRAILING, "valid"]]
+
+    def table(self, name: str) -> pd.DataFrame:
+        if name not in self._tables:
+            self._tables[name] = _read_csv(self.directory / f"{name}.csv")
+        return self._tables[name]
+
+    def _parameters(self) -> pd.DataFrame:
+        """Returns a column per parameter. It is numeric if all values are distinct numbers of one unit."""
+        frame = self.table("rows")[_KEY]
+        columns = {}
+        for name, records in self.table("parameters").dropna(subset=["parameter", "text"]).groupby("parameter"):
+            is_number = (
+                records.number.notna().all()
+                and records.unit.nunique(dropna=False) == 1
+                and not records.drop_duplicates(["run", "text"]).duplicated(["run", "number"]).any()  # 1.1 and 1.10
+            )
+            values = frame.merge(records, on=_KEY, how="left")["number" if is_number else "text"]
+            column = f"param_{name}" if name in {*_LEADING, *_TRAILING, *_VALUES, *_DETAILS} else name
+            if is_number:
+                self.units[column] = records.unit.fillna("").iloc[0]
+                values = values.astype("int64") if (values % 1 == 0).all() and values.abs().max() < 2**53 else values
+            elif set(values) <= {"true", "false"}:
+                values = values == "true"
+            columns[column] = values
+        return pd.concat([frame, pd.DataFrame(columns, index=frame.index)], axis="columns")
+
+
+def _times(runs: pd.DataFrame, column: str = "started_at") -> pd.Series:
+    return pd.to_datetime(runs[column].map(pd.Timestamp), utc=True)
+
+
+class Results:
+    """The results of one or more runs. ``load``, ``run`` and ``sweep`` create them.
+
+    They display as the tables of ``fizeau show`` or ``fizeau compare``. A *row* is a benchmark with all its parameters
+    in one run. Times are in nanoseconds, rates are per second, and NaN means unknown. Not thread-safe.
+    """
+
+    def __init__(self, export: _Export, rows: pd.DataFrame) -> None:
+        """Selects rows of an export. Use ``load`` instead."""
+        self._export = export
+        self._rows = rows
+
+    @functools.cached_property
+    def df(self) -> pd.DataFrame:
+        """One record per row and metric, with the value that the tables print.
+
+        - ``run``, ``side``, ``suite``, ``benchmark``, and ``name``, the row's name in the tables.
+        - A column per parameter, such as ``transport``, ``messageBytes`` or ``rate``. It is numeric if all its values
+          are, with durations in nanoseconds. A parameter with the name of another column gets the prefix ``param_``.
+        - ``metric``, ``value`` and ``unit``. ``low`` and ``high`` are the 95% confidence interval over the forks, which
+          holds only within that run; ``min`` and ``max`` are their range.
+        - ``valid`` is false if the row failed a check, and ``reasons`` says which. ``uncertain`` marks a percentile
+          that the data do not support, and ``lower_bound`` a censored value.
+        - ``jmh_score`` and ``jmh_error`` are JMH's own, for a JMH file.
+
+        A row whose forks all failed has one record without a value. ``docs/reference/store.md`` has the other columns.
+        """
+        metrics = self._export.table("metrics").drop(columns=[*_REPEATED, "valid"])
+        metrics = metrics.rename(columns={"within_run_low": "low", "within_run_high": "high"})
+        frame = self._rows.merge(metrics, on=_KEY, how="left")
+        frame["metric"] = frame.metric.fillna(frame.lead_metric)
+        frame["interval"] = pd.Series("95% CI within the run", index=frame.index).where(frame.low.notna())
+        for flag in ("uncertain", "lower_bound", "rescaled"):
+            frame[flag] = frame[flag].eq(True)
+        return frame[[*_LEADING, *self._export.parameters, *_VALUES, *_DETAILS, *_TRAILING]]
+
+    @property
+    def runs(self) -> pd.DataFrame:
+        """One record per run, with its side, start time, CPU, kernel, JDK, commit and location."""
+        runs = self._export.runs
+        return runs[runs.run.isin(self._rows.run)].reset_index(drop=True)
+
+    @functools.cached_property
+    def charts(self) -> Charts:
+        """The charts of the runs' HTML reports that show any of the rows, such as ``charts["timeline"]``."""
+        rows_by_run = {run: set(rows.row) for run, rows in self._rows.groupby("run")}
+        charts = []
+        for record in self._export.table("charts").itertuples():
+            whole = json.loads(record.description) if record.run in rows_by_run else None
+            shown = whole and (restricted(whole, rows_by_run[record.run]) if self._is_selection else whole)
+            if shown:
+                title = f"{record.run}: {whole['title']}" if len(rows_by_run) > 1 else whole["title"]
+                shown = {**shown, "title": title}
+                charts.append(Chart(record.run, record.name, whole["title"], whole["caption"], shown))
+        return Charts(charts)
+
+    def table(self, name: str) -> pd.DataFrame:
+        """Returns another table of the export, with the names and parameters of the rows.
+
+        Args:
+            name: ``forks``, ``iterations``, ``histograms``, ``percentiles``, ``timelines``, ``pauses``,
+                ``comparisons``, ``findings``, ``brackets`` or ``variants``; see ``docs/reference/store.md``.
+
+        Raises:
+            ValueError: if the name is unknown.
+        """
+        if name not in _TABLES:
+            raise ValueError(_text.unknown("table", name, _TABLES))
+        table = self._export.table(name)
+        if "row" not in table:
+            return table[table.run.isin(self._rows.run)].reset_index(drop=True)
+        rows = self._rows[[*_LEADING, *self._export.parameters, "row"]]
+        table = table.drop(columns=_REPEATED, errors="ignore")
+        return rows.rename(columns={each: f"param_{each}" for each in table.columns.drop(_KEY)}).merge(table, on=_KEY)
+
+    def query(self, expr: str) -> Results:
+        """Returns the results of only some rows.
+
+        Args:
+            expr: a condition of ``DataFrame.query`` on the parameters and the other columns of ``df`` that describe a
+                row, such as ``"suite == 'roundtrip' and messageBytes <= 1024 and valid"``.
+
+        Raises:
+            ValueError: if a column is unknown, or no row matches.
+        """
+        try:
+            rows = self._rows.query(expr, level=1, engine="python")
+        except NameError as error:
+            raise ValueError(f"{error}. The columns are: {', '.join(self._rows)}") from None
+        if rows.empty:
+            named = [name for name in self._rows if name in expr]
+            values = "".join(f"; {name} has {', '.join(map(str, self._rows[name].dropna().unique()))}" for name in named)
+            raise ValueError(f"no row matches {expr!r}{values}")
+        return Results(self._export, rows)
+
+    def plot(
+        self,
+        y: str | None = None,
+        *,
+        x: str | None = None,
+        hue: str | None = None,
+        style: str | None = None,
+        col: str | None = None,
+        col_wrap: int | None = None,
+        errorbar: str | None = "auto",
+        logx: bool | None = None,
+        logy: bool | None = None,
+        ax: Axes | None = None,
+    ) -> Axes | np.ndarray:
+        """Draws a metric of all rows that have it. A cross marks an invalid row, and a hollow point an uncertain value.
+
+        Args:
+            y: a metric, such as ``p99`` or ``throughput``. The default is the lead metric, if the rows share one.
+            x: a column of ``df``. A numeric one gives lines, and any other a dot per category. The default is a dot
+                per row.
+            hue: the column whose values get different colours.
+            style: the column whose values get different dashes and markers.
+            col: the column whose values get different panels.
+            col_wrap: the number of panels per line.
+            errorbar: ``ci`` for the 95% confidence interval within a run, ``range`` for the forks' min and max, ``jmh``
+                for JMH's error, or None. The default is JMH's error for JMH files, and otherwise ``ci``.
+            logx: whether the axis of ``x`` is logarithmic; by default if it spans a factor of ten.
+            logy: the same for the metric.
+            ax: the axes to draw on, instead of a new figure.
+
+        Returns:
+            The axes; an array of them if there are several panels.
+
+        Raises:
+            ValueError: if a name is unknown, or if a line or a dot would join rows that differ in a parameter, run or
+                benchmark that no argument names.
+        """
+        for column in (x, hue, style, col):
+            if column is not None and column not in self._rows:
+                raise ValueError(_text.unknown("column", column, self._rows))
+        charts = _plot.describe(
+            self._records_of(y),
+            ["run", "benchmark", "mode", *self._export.parameters],
+            self._export.units,
+            x=x,
+            hue=hue,
+            style=style,
+            col=col,
+            errorbar=errorbar,
+            logx=logx,
+            logy=logy,
+        )
+        return _draw.panels(charts, ax, col_wrap or (1 if charts[0].get("horizontal") else None), share=True)
+
+    def _records_of(self, metric: str | None) -> pd.DataFrame:
+        frame = self.df.dropna(subset=["value"])
+        if metric is None:
+            leads = self._rows.lead_metric.unique()
+            if len(leads) > 1:
+                raise ValueError(f"the rows have different lead metrics: name one of {', '.join(leads)}")
+            metric = leads[0]
+        if metric not in set(frame.metric):
+            raise ValueError(_text.unknown("metric", metric, frame.metric))
+        frame = frame[frame.metric == metric]
+        # A suite can report a metric only as a by-product, such as the rate at which it plants losses.
+        is_result = frame.better != "neither"
+        return frame[is_result] if is_result.any() else frame
+
+    def percentiles(self, *, col_wrap: int | None = None, ax: Axes | None = None) -> Axes | np.ndarray:
+        """Draws the whole latency distributions: the report's percentile charts, with a panel per scenario.
+
+        Each curve is the merged histogram of a row, reaches the maximum, and is dotted where it is uncertain. The
+        curves of several runs share a panel.
+
+        Args:
+            col_wrap: the number of panels per line.
+            ax: the axes to draw on, if there is one scenario.
+
+        Returns:
+            The axes; an array of them if there are several panels.
+
+        Raises:
+            ValueError: if no row has a histogram.
+        """
+        runs, merged = list(self.runs.run), {}
+        for chart in (chart for chart in self.charts.values() if chart.name == "percentiles"):
+            lines = merged.setdefault(chart.title, {**chart.description, "title": chart.title, "lines": []})["lines"]
+            lines += [{**line, "run": chart.run} for line in chart.description["lines"]]
+        if not merged:
+            raise ValueError("no row has a histogram; that needs a suite with latencies, or JMH's mode sample")
+        if len(runs) > 1:
+            _plot.tell_runs_apart([line for chart in merged.values() for line in chart["lines"]], runs)
+        return _draw.panels(list(merged.values()), ax, col_wrap)
+
+    def compare(
+        self, baseline: str | None = None, *, metric: str | Iterable[str] = (), threshold: str | None = None
+    ) -> Comparison:
+        """Compares the rows within each run, and the sides with each other, as ``fizeau compare`` does.
+
+        Selecting rows with ``query`` changes no verdict: a correction for multiple comparisons still counts all rows.
+
+        Args:
+            baseline: a transport, variant or parameter value that the other rows of its run are compared with; or the
+                name of the side that the other sides are compared with. The defaults are each run's own baseline, and
+                the first side.
+            metric: the metrics to compare, such as ``p99.9``, instead of the suites' primary ones.
+            threshold: the equivalence margin, such as ``"2%"``.
+
+        Raises:
+            FizeauError: if the baseline or a metric is unknown. The message lists the known ones.
+        """
+        is_side = baseline in set(self.runs.side) and baseline not in set(self._rows.name)
+        options = [f"--metric={each}" for each in ([metric] if isinstance(metric, str) else metric)]
+        options += [f"--baseline={baseline}"] if baseline and not is_side else []
+        options += [f"--threshold={threshold}"] if threshold else []
+
+        def arguments() -> list[str]:
+            return [*options, "--", *self._arguments(baseline if is_side else None)]
+
+        records = _read_csv(io.StringIO(_launcher.call("compare", "--format=csv", *arguments()).stdout), row=str)
+        if not self._is_selection:
+            return Comparison(records, lambda: _printed("compare", *arguments()))
+        selected = self._export.identities.merge(self._rows[[*_KEY, "side"]])
+        keys = {(name, row.benchmark_full, row.params) for row in selected.itertuples() for name in (row.run, row.side)}
+        owners = records.run.where(records.kind == "within", records.side)
+        is_selected = [key in keys for key in zip(owners, records.benchmark_full, records.params)]
+        return Comparison(records[is_selected].reset_index(drop=True), None)
+
+    @property
+    def _is_selection(self) -> bool:
+        return len(self._rows) < len(self._export.rows)
+
+    def _arguments(self, first_side: str | None = None) -> list[str]:
+        """Names the runs by their locations, because ``latest`` may be another run by now."""
+        runs = sorted(self.runs.itertuples(), key=lambda run: run.side != first_side)
+        return [f"{run.side}={os.path.relpath(run.location)}" for run in runs]
+
+    @functools.cached_property
+    def _tables(self) -> str:
+        if self._is_selection:
+            lead = self.df[self.df.metric == self.df.lead_metric]
+            return lead[["run", "title", "name", "metric", "text", "valid"]].fillna("").to_string(index=False)
+        if len(self.runs) > 1:
+            return _printed("compare", "--", *self._arguments())
+        return _printed("show", "--", os.path.relpath(self.runs.location[0]))
+
+    def __repr__(self) -> str:
+        """Returns the tables of the terminal, or the lead metric of each selected row."""
+        return self._tables
+
+    def _repr_html_(self) -> str:
+        return _text.preformatted(self._tables)
+
+
+def _printed(*arguments: str) -> str:
+    """Returns what a command prints, with the outcome of a regression gate first."""
+    process = _launcher.call(*arguments, accepted=(*_launcher.HAS_RESULT, _launcher.BAD_INPUT))
+    return f"{process.stderr}\n{process.stdout}".strip()
