@@ -64,7 +64,9 @@
         <include>config/presets/*.yaml</include>
         <include>docs/**</include>
         <include>notebooks/*.*</include>
+        <include>notebooks/examples/**</include>
         <include>notebooks/fizeau/*.py</include>
+        <include>notebooks/fizeau/py.typed</include>
         <include>results/reference/*.zip</include>
         <include>results/reference/README.md</include>
       </includes>

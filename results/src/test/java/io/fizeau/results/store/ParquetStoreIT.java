@@ -116,7 +116,7 @@ class ParquetStoreIT {
         export(existing);
         assertThat(runNames()).hasSize(2);
 
-        assertThat(ParquetStore.update(List.of(existing), store, true, SILENT).removedCount())
+        assertThat(ParquetStore.update(StoreFixture.unnamed(List.of(existing)), store, true, SILENT).removedCount())
                 .isEqualTo(1);
 
         assertStoreContains(existing);
@@ -128,7 +128,7 @@ class ParquetStoreIT {
         export(old);
         final Path renamed = Files.move(old, runs.resolve("renamed"));
 
-        final ExportReport report = ParquetStore.update(List.of(renamed), store, true, SILENT);
+        final ExportReport report = ParquetStore.update(StoreFixture.unnamed(List.of(renamed)), store, true, SILENT);
 
         assertThat(report.notices()).isEmpty();
         assertThat(report.readCount()).isEqualTo(1);
@@ -314,7 +314,7 @@ class ParquetStoreIT {
     }
 
     private ExportReport export(final Path... runFolders) {
-        return ParquetStore.update(List.of(runFolders), store, false, SILENT);
+        return ParquetStore.update(StoreFixture.unnamed(List.of(runFolders)), store, false, SILENT);
     }
 
     static QueryResultHandler collectingHandler(final List<List<Object>> lines) {

@@ -1,5 +1,8 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.run.RunArgument;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
@@ -33,6 +36,19 @@ final class StoreFixture {
                 .write();
     }
 
+    /** Returns the runs without names. */
+    static List<RunArgument> unnamed(final List<Path> runs) {
+        return runs.stream().map(run -> new RunArgument("", run)).toList();
+    }
+
+    private static Path realPath(final Path run) {
+        try {
+            return run.toRealPath();
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Returns the expected records of the runs, by table. */
     static Map<StoreTable, List<List<Object>>> records(final Path... folders) {
         final Map<StoreTable, List<List<Object>>> records = new EnumMap<>(StoreTable.class);
@@ -40,9 +56,10 @@ final class StoreFixture {
             records.put(table, new ArrayList<>());
         }
         for (final Path folder : folders) {
+            final String name = folder.getFileName().toString();
             RunRecords.write(
                     RunReader.read(folder),
-                    folder.getFileName().toString(),
+                    new IngestSource(name, name, realPath(folder), ""),
                     (table, values) -> records.get(table).add(Arrays.asList(values)));
         }
         return records;
