@@ -1,5 +1,6 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.report.Palette;
 import io.fizeau.results.report.Chart;
 import io.fizeau.results.report.RunCharts;
@@ -97,7 +98,7 @@ final class RunRecords {
                 StoreTable.RUNS,
                 runName,
                 source.side(),
-                source.location().toString(),
+                PackedRun.stripExtension(source.location()).toString(),
                 textOrNull(manifest.label()),
                 instantOrNull(manifest.startedAt()),
                 instantOrNull(manifest.endedAt()),

@@ -1,5 +1,7 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.TimelineBin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,6 +57,9 @@ class ParquetStoreIT {
         final Path first = StoreFixture.run(runs, "first", 1, 8_000);
         final Path second = StoreFixture.run(runs, "second", 2, 1e-3 / 3);
         final Path sweep = sweep();
+        Files.writeString(
+                Files.createDirectories(first.resolve("histograms")).resolve("000-timeline.csv"),
+                TimelineBin.CSV_HEADER + "\n5,10,2,8000,9000,0,700,0,0,0,0\n");
 
         assertThat(export(first, second, sweep).problems()).isEmpty();
 
@@ -181,7 +186,7 @@ class ParquetStoreIT {
     }
 
     @Test
-    void shouldRejectDifferentRunWithSameName() {
+    void shouldStoreAnotherRunWithTheSameNameOnlyUnderANewName() {
         final Path run = StoreFixture.run(runs, "run", 1, 8_000);
         final Path other = StoreFixture.run(temp.resolve("elsewhere"), "run", 1, 9_000);
         touch(other);
@@ -189,9 +194,9 @@ class ParquetStoreIT {
 
         assertThat(export(other).problems())
                 .containsExactly(
-                        other + ": skipped, because the store contains another run with the same name: " + run);
-        assertThat(export(run, other).problems())
-                .containsExactly(other + ": skipped, because a run with the same name was already exported: " + run);
+                        other + ": skipped, because the store contains another run with the same name: " + run + "; name this one with NAME=RUN");
+        ParquetStore.update(List.of(new RunArgument("other", other)), store, false, SILENT);
+        assertThat(runNames()).containsExactlyInAnyOrder(String.valueOf(run.getFileName()), "other");
     }
 
     @Test

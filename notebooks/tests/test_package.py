@@ -1,0 +1,224 @@
+"""Checks the public names of the package."""
+
+import inspect
+import json
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import matplotlib.pyplot as plt
+
+import fizeau
+
+from .support import EXAMPLES, HERE, STORED, FigureTest, legend_labels, points, stored
+
+HOSTILE = r"_<script>alert(1)</script> $\frac{$ \input{secret} & 100% #1 ^^5c ~ 日本"
+
+
+def temporary_directory(test):
+    directory = tempfile.TemporaryDirectory()
+    test.addCleanup(directory.cleanup)
+    return Path(directory.name)
+
+
+def jmh_file(path, change):
+    """Writes a copy of the example after a function has changed each of its results."""
+    results = json.loads((EXAMPLES / "jdk17/jmh.json").read_text())
+    for result in results:
+        change(result)
+    path.write_text(json.dumps(results))
+    return path
+
+
+class LoadTest(FigureTest):
+    def test_named_runs_form_sides(self):
+        results = fizeau.load(xeon=STORED["overview"], epyc=[STORED["quick"], STORED["sizes"]])
+
+        self.assertEqual(list(results.runs.run), ["xeon", "epyc 1", "epyc 2"])
+        self.assertEqual(set(zip(results.df.run, results.df.side)), set(zip(results.runs.run, ["xeon", "epyc", "epyc"])))
+        self.assertTrue(all(name in repr(results) for name in results.runs.run))
+        self.assertEqual(set(results.compare("epyc").df.query("kind == 'between'").baseline), {"epyc"})
+
+    def test_a_directory_of_files_with_equal_names_keeps_each(self):
+        results = fizeau.load(EXAMPLES.glob("*/jmh.json"))
+
+        self.assertEqual(results.runs.run.nunique(), 2)
+        self.assertEqual({jdk.split(".")[0] for jdk in results.df.jdk}, {"17", "25"})
+
+    def test_parameters_are_typed(self):
+        frame = stored("overview").df
+
+        self.assertEqual(frame.messageBytes.dtype, "int64")
+        self.assertEqual(set(frame.rtoMin.dropna()), {200e6})
+        self.assertEqual(frame.valid.dtype, bool)
+
+    def test_a_parameter_cannot_replace_a_column_or_lose_a_value(self):
+        versions = {"crc32": "1.1", "crc32c": "1.10", "adler32": "1.2"}
+
+        def rename(result):
+            result["params"] = {"value": result["params"]["bytes"], "version": versions[result["params"]["algorithm"]]}
+
+        frame = fizeau.load(jmh_file(temporary_directory(self) / "a.json", rename)).df
+
+        self.assertEqual(set(frame.param_value), {64, 1024, 16384})
+        self.assertEqual(set(frame.version), set(versions.values()))
+
+    def test_a_jmh_file_keeps_its_error_and_its_iterations(self):
+        original = json.loads(STORED["jmh"].read_text())[0]
+        rows = stored("jmh").query("algorithm == '{algorithm}' and bytes == {bytes}".format(**original["params"]))
+
+        self.assertEqual(rows.df.query("metric == 'time'").jmh_error.item(), original["primaryMetric"]["scoreError"])
+        scores = rows.table("iterations").query("result == 'score'").value
+        self.assertEqual(list(scores), sum(original["primaryMetric"]["rawData"], []))
+
+    def test_a_missing_run_is_an_error_even_among_others(self):
+        with self.assertRaisesRegex(fizeau.FizeauError, "nowhere: no such run"):
+            fizeau.load(STORED["jmh"], "nowhere")
+
+    def test_an_unreadable_run_of_a_directory_is_a_warning(self):
+        directory = temporary_directory(self)
+        shutil.copy(STORED["jmh"], directory)
+        (directory / "broken.json").write_text("[{")
+
+        with self.assertWarnsRegex(UserWarning, "broken.json"):
+            self.assertEqual(len(fizeau.load(directory).runs), 1)
+
+    def test_a_wrong_name_lists_the_right_ones(self):
+        results = stored("overview")
+        for call, right_name in [
+            (lambda: results.plot("p999"), "p99.9"),
+            (lambda: results.plot("p50", x="size"), "messageBytes"),
+            (lambda: results.plot("p50", errorbar="sd"), "range"),
+            (lambda: results.query("transprot == 'tcp-nio'"), "transport"),
+            (lambda: results.query("transport == 'tcp'"), "tcp-nio"),
+            (lambda: results.charts["timelines"], "timeline-2"),
+            (lambda: results.table("histogram"), "histograms"),
+            (lambda: results.compare("tcp"), "tcp-blocking"),
+            (lambda: fizeau.reference("default"), "overview"),
+            (lambda: fizeau.set_theme("poster"), "paper"),
+        ]:
+            with self.subTest(right_name), self.assertRaisesRegex((ValueError, KeyError, fizeau.FizeauError), right_name):
+                call()
+
+
+class PlotTest(FigureTest):
+    def test_rows_that_differ_in_an_unnamed_parameter_are_not_joined(self):
+        with self.assertRaisesRegex(ValueError, "differ in algorithm"):
+            stored("jmh").plot(x="bytes")
+        with self.assertRaisesRegex(ValueError, "differ in bytes"):
+            stored("jmh").plot(x="algorithm")
+        # Each size then has one row, but a line would still pass through different algorithms.
+        mixed = stored("jmh").query("(algorithm == 'crc32') == (bytes == 64) and algorithm != 'adler32'")
+        with self.assertRaisesRegex(ValueError, "differ in algorithm"):
+            mixed.plot(x="bytes")
+
+    def test_runs_are_not_joined(self):
+        results = fizeau.load(EXAMPLES.glob("*/jmh.json"))
+
+        with self.assertRaisesRegex(ValueError, "differ in run"):
+            results.plot(x="bytes", hue="algorithm")
+        self.assertEqual(len(results.plot(x="bytes", hue="algorithm", col="run")), 2)
+        self.assert_readable(results.plot(x="bytes", hue="algorithm", style="run"))
+
+    def test_invalid_and_uncertain_values_are_marked(self):
+        ax = stored("sweep").plot("p99", x="rate", hue="transport")
+        frame = stored("sweep").df.query("metric == 'p99'")
+
+        def marked(is_marker):
+            return {tuple(point) for line in ax.lines if is_marker(line) for point in line.get_xydata()}
+
+        invalid, uncertain = frame[~frame.valid], frame[frame.valid & (frame.uncertain | frame.lower_bound)]
+        self.assertEqual(marked(lambda line: line.get_marker() == "x"), set(zip(invalid.rate, invalid.value)))
+        self.assertEqual(marked(lambda line: line.get_mfc() == "white"), set(zip(uncertain.rate, uncertain.value)))
+        self.assertLessEqual({"invalid", "uncertain"}, set(legend_labels(ax)))
+
+    def test_a_chart_draws_on_the_axes_of_the_caller(self):
+        _, (left, right) = plt.subplots(1, 2, figsize=(12, 4))
+        rows = stored("overview").query("transport == 'aeron-udp'")
+
+        self.assertIs(rows.charts["timeline"].draw(left), left)
+        self.assertIs(rows.percentiles(ax=right), right)
+        self.assertIn("aeron-udp", left.get_title("left"))
+        self.assertTrue(points(left) and points(right))
+        self.assert_readable(left)
+
+    def test_the_distributions_of_several_runs_share_a_panel(self):
+        results = fizeau.load(a=STORED["overview"], b=STORED["quick"]).query("suite == 'roundtrip'")
+
+        self.assertLessEqual({"tcp-nio, a", "tcp-nio, b"}, set(legend_labels(results.percentiles())))
+
+    def test_a_figure_for_a_paper_has_one_column_and_no_type_3_font(self):
+        file = temporary_directory(self) / "figure.pdf"
+        fizeau.set_theme("paper")
+        for axes in (
+            stored("sweep").plot("p99", x="rate", hue="transport"),
+            stored("overview").percentiles(),
+            stored("overview").charts["ratios"].draw(),
+            stored("jmh").charts["score"].draw(),
+        ):
+            axes.figure.savefig(file)
+            self.assertNotIn(b"/Type3", file.read_bytes())
+            self.assertIn(b"/FontFile2", file.read_bytes())
+            self.assertIn(b"/MediaBox [ 0 0 239.76 ", file.read_bytes())
+            self.assert_readable(axes)
+
+
+class TextTest(FigureTest):
+    def hostile(self):
+        def rename(result):
+            result["params"]["algorithm"] = HOSTILE + result["params"]["algorithm"]
+
+        return fizeau.load(jmh_file(temporary_directory(self) / "hostile.json", rename), EXAMPLES / "jdk25/jmh.json")
+
+    def test_text_from_a_run_is_escaped_in_html_and_in_charts(self):
+        results = self.hostile()
+
+        for shown in (results, results.query("bytes == 64"), results.compare()):
+            self.assertNotIn("<script", shown._repr_html_())
+            self.assertIn("&lt;script", shown._repr_html_())
+        ax = results.query("'17' <= jdk < '18'").query("bytes > 0").plot(x="bytes", hue="algorithm")
+        self.assertEqual(len(legend_labels(ax)), 3)
+        ax.figure.canvas.get_renderer()  # mathematics would fail to parse
+        with self.assertWarnsRegex(UserWarning, "Glyph"):
+            ax.figure.draw_without_rendering()
+
+    @unittest.skipUnless(shutil.which("pdflatex"), "needs pdflatex")
+    def test_the_table_of_every_kind_of_result_compiles(self):
+        kinds = ("overview", "sweep", "balancing", "partitions", "jar", "server", "jmh")
+        several = fizeau.load(STORED["overview"], STORED["quick"]).compare(baseline="tcp-nio")
+        tables = [stored(name).compare().to_latex() for name in kinds]
+        tables += [several.to_latex(caption="Two runs", label="two"), several.to_latex(kind="between")]
+        tables.append(self.hostile().compare().to_latex(kind="within"))
+        directory = temporary_directory(self)
+        preamble = r"\documentclass{article}\usepackage{booktabs}\begin{document}"
+        (directory / "paper.tex").write_text("\n\n".join([preamble, *tables, r"\end{document}"]), encoding="utf-8")
+
+        process = subprocess.run(["pdflatex", "-interaction=nonstopmode", "paper"], cwd=directory, capture_output=True)
+
+        self.assertEqual(process.returncode, 0, process.stdout[-2000:])
+        self.assertIn(r"tcp-blocking & 39.4 us & 2.2x slower (2.2-2.3) \\", tables[0])
+        self.assertIn(r"vs tcp-nio (95\% CI)", tables[0])
+        self.assertNotIn(r"\input", tables[-1])
+
+    def test_the_ratio_of_two_single_runs_has_no_interval(self):
+        between = fizeau.load(EXAMPLES.glob("*/jmh.json")).compare().df.query("kind == 'between' and lead")
+
+        self.assertTrue(len(between) and between.ratio.notna().all() and between.ratio_low.isna().all())
+
+
+class InterfaceTest(unittest.TestCase):
+    def test_the_package_needs_no_ipython(self):
+        program = "import sys; sys.modules['IPython'] = None; import fizeau; print(fizeau.load(sys.argv[1]))"
+        output = subprocess.check_output([sys.executable, "-B", "-c", program, STORED["overview"]], cwd=HERE.parent)
+
+        self.assertIn(b"2.2x slower", output)
+
+    def test_every_public_name_has_a_docstring(self):
+        for name in fizeau.__all__:
+            value = getattr(fizeau, name)
+            members = [member for key, member in vars(value).items() if not key.startswith("_")]
+            for each in [value, *(members if inspect.isclass(value) else [])]:
+                self.assertTrue(each.__doc__, each)
