@@ -11,7 +11,7 @@ selects and draws them. It finds the launcher through ``FIZEAU_HOME``, next to i
 from ._charts import Chart, Charts
 from ._comparison import Comparison
 from ._experiment import run, sweep
-from ._launcher import FizeauError, reference
+from ._launcher import FizeauError, home, reference
 from ._results import Results, load
 from ._theme import set_theme
 
@@ -21,6 +21,7 @@ __all__ = [
     "Comparison",
     "FizeauError",
     "Results",
+    "home",
     "load",
     "reference",
     "run",

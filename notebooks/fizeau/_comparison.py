@@ -54,7 +54,9 @@ class Comparison:
             ValueError: if there is no comparison of this kind.
         """
         records = self._lead_records(kind)
-        names = ["row"] + (["side" if records.kind.iloc[0] == "between" else "run"] if records.run.nunique() > 1 else [])
+        names = ["row"] + (
+            ["side" if records.kind.iloc[0] == "between" else "run"] if records.run.nunique() > 1 else []
+        )
         lines = [r"\begin{tabular}{" + "l" * len(names) + "rl}"]
         for (title, metric), scenario in records.groupby(["scenario", "metric_label"], sort=False, dropna=False):
             lines.append(r"\toprule" if len(lines) == 1 else r"\midrule")
@@ -104,4 +106,6 @@ def _outcome_heading(scenario: pd.DataFrame) -> str:
     if len(baselines) == 0:
         return ""
     levels = scenario.interval.dropna().unique()
-    return f"vs {baselines[0] if len(baselines) == 1 else 'baseline'}" + (f" ({', '.join(levels)})" if len(levels) else "")
+    return f"vs {baselines[0] if len(baselines) == 1 else 'baseline'}" + (
+        f" ({', '.join(levels)})" if len(levels) else ""
+    )

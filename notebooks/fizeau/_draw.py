@@ -42,7 +42,9 @@ class Mark(NamedTuple):
     row: int | None = None
 
 
-def panels(charts: Sequence[dict], ax: Axes | None = None, columns: int | None = None, share: bool = False) -> Axes | np.ndarray:
+def panels(
+    charts: Sequence[dict], ax: Axes | None = None, columns: int | None = None, share: bool = False
+) -> Axes | np.ndarray:
     """Draws each chart on its own axes, with one legend. Returns the axes, as an array if there are several."""
     if ax is not None and len(charts) > 1:
         raise ValueError(f"these are {len(charts)} panels, but ax holds one: omit ax, or select rows with query()")

@@ -16,9 +16,7 @@ from . import _launcher
 from ._results import Results, load
 
 
-def run(
-    source: str | os.PathLike | None = None, /, *, out: str | os.PathLike | None = None, **keys: object
-) -> Results:
+def run(source: str | os.PathLike | None = None, /, *, out: str | os.PathLike | None = None, **keys: object) -> Results:
     """Measures as ``fizeau run`` does, and returns the results. Blocks until the end, and prints the progress.
 
     A ``KeyboardInterrupt`` stops all processes of the run, and is then raised again. The run folder keeps the complete

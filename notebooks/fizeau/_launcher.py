@@ -21,7 +21,7 @@ class FizeauError(RuntimeError):
 
 
 def home() -> Path:
-    """Returns the directory of the launcher."""
+    """Returns the directory of the launcher. Raises ``FizeauError`` if there is none."""
     if os.environ.get("FIZEAU_HOME"):
         candidates = [Path(os.environ["FIZEAU_HOME"])]
     else:
@@ -61,8 +61,8 @@ def start(arguments: Iterable[object], **streams: object) -> subprocess.Popen:
     )
 
 
-def call(*arguments: object, accepted: tuple[int, ...] = HAS_RESULT) -> subprocess.CompletedProcess:
-    """Runs a command to its end. Raises ``FizeauError`` unless its exit status is accepted."""
+def call(*arguments: object) -> subprocess.CompletedProcess:
+    """Runs a command to its end. Bad input can still give a result, so only a crash raises ``FizeauError``."""
     with start(arguments, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
         try:
             output, errors = process.communicate()
@@ -70,6 +70,6 @@ def call(*arguments: object, accepted: tuple[int, ...] = HAS_RESULT) -> subproce
             process.terminate()
             process.communicate()
             raise
-    if process.returncode not in accepted:
+    if process.returncode not in (*HAS_RESULT, BAD_INPUT):
         raise FizeauError(errors.strip() or f"fizeau {arguments[0]} exited with status {process.returncode}")
     return subprocess.CompletedProcess(process.args, process.returncode, output, errors)

@@ -81,7 +81,11 @@ def describe(
             **chart,
             "title": title if col else _shared_title(frame),
             "lines": [
-                {**series[key], "kind": kind, "marks": [_mark(record) for _, record in line.sort_values("_x").iterrows()]}
+                {
+                    **series[key],
+                    "kind": kind,
+                    "marks": [_mark(record) for _, record in line.sort_values("_x").iterrows()],
+                }
                 for key, line in panel.groupby(["_hue", "_style"], sort=False)
             ],
         }

@@ -85,9 +85,7 @@ class _Export:
         self.directory = Path(tempfile.mkdtemp(prefix="fizeau-export-"))
         weakref.finalize(self, shutil.rmtree, self.directory, ignore_errors=True)
         self._tables = {}
-        process = _launcher.call(
-            "export", "--format", "csv", "--out", self.directory, "--", *arguments, accepted=(0, _launcher.BAD_INPUT)
-        )
+        process = _launcher.call("export", "--format", "csv", "--out", self.directory, "--", *arguments)
         count = len(self.table("runs")) if (self.directory / "runs.csv").exists() else 0
         if process.returncode != 0 and count < len(arguments):
             raise _launcher.FizeauError(process.stderr.replace(f"{self.directory}: ", "").strip())
@@ -229,7 +227,9 @@ class Results:
             raise ValueError(f"{error}. The columns are: {', '.join(self._rows)}") from None
         if rows.empty:
             named = [name for name in self._rows if name in expr]
-            values = "".join(f"; {name} has {', '.join(map(str, self._rows[name].dropna().unique()))}" for name in named)
+            values = "".join(
+                f"; {name} has {', '.join(map(str, self._rows[name].dropna().unique()))}" for name in named
+            )
             raise ValueError(f"no row matches {expr!r}{values}")
         return Results(self._export, rows)
 
@@ -328,7 +328,12 @@ class Results:
         return _draw.panels(list(merged.values()), ax, col_wrap)
 
     def compare(
-        self, baseline: str | None = None, *, metric: str | Iterable[str] = (), threshold: str | None = None
+        self,
+        baseline: str | None = None,
+        *,
+        metric: str | Iterable[str] = (),
+        threshold: str | None = None,
+        force: bool = False,
     ) -> Comparison:
         """Compares the rows within each run, and the sides with each other, as ``fizeau compare`` does.
 
@@ -340,6 +345,7 @@ class Results:
                 the first side.
             metric: the metrics to compare, such as ``p99.9``, instead of the suites' primary ones.
             threshold: the equivalence margin, such as ``"2%"``.
+            force: whether to compare the values of sides whose machines, topologies or parameter values differ.
 
         Raises:
             FizeauError: if the baseline or a metric is unknown. The message lists the known ones.
@@ -348,13 +354,14 @@ class Results:
         options = [f"--metric={each}" for each in ([metric] if isinstance(metric, str) else metric)]
         options += [f"--baseline={baseline}"] if baseline and not is_side else []
         options += [f"--threshold={threshold}"] if threshold else []
-
-        def arguments() -> list[str]:
-            return [*options, "--", *self._arguments(baseline if is_side else None)]
-
-        records = _read_csv(io.StringIO(_launcher.call("compare", "--format=csv", *arguments()).stdout), row=str)
+        options += ["--force"] if force and len(self.runs) > 1 else []
+        first_side = baseline if is_side else None
+        process = _launcher.call("compare", "--format=csv", *options, "--", *self._arguments(first_side))
+        if not process.stdout:
+            raise _launcher.FizeauError(process.stderr.strip())
+        records = _read_csv(io.StringIO(process.stdout), row=str)
         if not self._is_selection:
-            return Comparison(records, lambda: _printed("compare", *arguments()))
+            return Comparison(records, lambda: self._printed(options, first_side))
         selected = self._export.identities.merge(self._rows[[*_KEY, "side"]])
         keys = {(name, row.benchmark_full, row.params) for row in selected.itertuples() for name in (row.run, row.side)}
         owners = records.run.where(records.kind == "within", records.side)
@@ -375,9 +382,15 @@ class Results:
         if self._is_selection:
             lead = self.df[self.df.metric == self.df.lead_metric]
             return lead[["run", "title", "name", "metric", "text", "valid"]].fillna("").to_string(index=False)
+        return self._printed([])
+
+    def _printed(self, options: list[str], first_side: str | None = None) -> str:
+        """Returns what the terminal prints, with any errors and the outcome of a regression gate first."""
         if len(self.runs) > 1:
-            return _printed("compare", "--", *self._arguments())
-        return _printed("show", "--", os.path.relpath(self.runs.location[0]))
+            process = _launcher.call("compare", *options, "--", *self._arguments(first_side))
+        else:
+            process = _launcher.call("show", *options, "--", os.path.relpath(self.runs.location[0]))
+        return f"{process.stderr}\n{process.stdout}".strip()
 
     def __repr__(self) -> str:
         """Returns the tables of the terminal, or the lead metric of each selected row."""
@@ -385,9 +398,3 @@ class Results:
 
     def _repr_html_(self) -> str:
         return _text.preformatted(self._tables)
-
-
-def _printed(*arguments: str) -> str:
-    """Returns what a command prints, with the outcome of a regression gate first."""
-    process = _launcher.call(*arguments, accepted=(*_launcher.HAS_RESULT, _launcher.BAD_INPUT))
-    return f"{process.stderr}\n{process.stdout}".strip()

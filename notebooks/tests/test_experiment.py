@@ -8,9 +8,8 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from jupyter_client.manager import start_new_kernel
-
 import fizeau
+from jupyter_client.manager import start_new_kernel
 
 from .support import HERE
 from .test_package import temporary_directory
@@ -29,7 +28,9 @@ class ExperimentTest(unittest.TestCase):
     def test_the_keys_define_the_run_and_progress_is_shown(self):
         before = set(Path().iterdir())
         with contextlib.redirect_stdout(io.StringIO()) as progress:
-            results = fizeau.run(out=temporary_directory(self), sizes=range(32, 65, 32), rounds=1, no_slices=True, **SHORT)
+            results = fizeau.run(
+                out=temporary_directory(self), sizes=range(32, 65, 32), rounds=1, no_slices=True, **SHORT
+            )
 
         self.assertEqual(len(results.df.query("metric == 'p50'").groupby(["transport", "messageBytes"])), 4)
         self.assertIn("tcp-blocking", progress.getvalue())

@@ -9,9 +9,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-import matplotlib.pyplot as plt
-
 import fizeau
+import matplotlib.pyplot as plt
 
 from .support import EXAMPLES, HERE, STORED, FigureTest, legend_labels, points, stored
 
@@ -38,7 +37,9 @@ class LoadTest(FigureTest):
         results = fizeau.load(xeon=STORED["overview"], epyc=[STORED["quick"], STORED["sizes"]])
 
         self.assertEqual(list(results.runs.run), ["xeon", "epyc 1", "epyc 2"])
-        self.assertEqual(set(zip(results.df.run, results.df.side)), set(zip(results.runs.run, ["xeon", "epyc", "epyc"])))
+        self.assertEqual(
+            set(zip(results.df.run, results.df.side)), set(zip(results.runs.run, ["xeon", "epyc", "epyc"]))
+        )
         self.assertTrue(all(name in repr(results) for name in results.runs.run))
         self.assertEqual(set(results.compare("epyc").df.query("kind == 'between'").baseline), {"epyc"})
 
@@ -100,7 +101,10 @@ class LoadTest(FigureTest):
             (lambda: fizeau.reference("default"), "overview"),
             (lambda: fizeau.set_theme("poster"), "paper"),
         ]:
-            with self.subTest(right_name), self.assertRaisesRegex((ValueError, KeyError, fizeau.FizeauError), right_name):
+            with (
+                self.subTest(right_name),
+                self.assertRaisesRegex((ValueError, KeyError, fizeau.FizeauError), right_name),
+            ):
                 call()
 
 

@@ -5,7 +5,6 @@ import re
 
 import numpy as np
 import pandas as pd
-
 from fizeau import _launcher
 
 from .support import STORED, FigureTest, points, stored
@@ -20,7 +19,7 @@ class StoredRunsTest(FigureTest):
         for name, path in STORED.items():
             with self.subTest(name):
                 frame = stored(name).df.dropna(subset=["value"])
-                terminal = _launcher.call("show", "--full", path, accepted=(0, 1, 3)).stdout
+                terminal = _launcher.call("show", "--full", path).stdout
                 if stored(name).table("brackets").empty:
                     self.assert_records_agree(frame, path)
                 for record in frame[(frame.metric == frame.lead_metric) & frame.valid].itertuples():

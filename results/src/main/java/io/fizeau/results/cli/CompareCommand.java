@@ -81,7 +81,8 @@ public final class CompareCommand implements Callable<Integer> {
         final List<String> errors = new ArrayList<>();
         final List<Map.Entry<String, Run>> runs = read(errors);
         ConsoleMessages.printErrors(err, errors);
-        if (runs.size() < 2) {
+        // A program gets the same records for any number of runs.
+        if (runs.size() < (formatOption.isRecords() ? 1 : 2)) {
             if (errors.isEmpty()) {
                 throw new ResultsException("a comparison needs at least two runs; 'fizeau show' prints one");
             }

@@ -22,6 +22,10 @@ final class FormatOption {
         return format == OutputFormat.TEXT;
     }
 
+    boolean isRecords() {
+        return format == OutputFormat.CSV || format == OutputFormat.JSON;
+    }
+
     void print(final CommandOutput result, final boolean isShort) {
         final PrintWriter out = spec.commandLine().getOut();
         out.print(format.renderForConsole(result, isShort));

@@ -32,7 +32,7 @@ public final class MultiRunTable implements CommandOutput {
     private static final List<String> COLUMNS = List.of(("kind,side,run,suite,scenario,row,baseline,baseline_run,"
                     + "benchmark,variant,transport,message_bytes,rate,impair,params,metric,metric_label,lead,"
                     + "unit,better,value,min,max,baseline_value,baseline_min,baseline_max,ratio,ratio_low,"
-                    + "ratio_high,confidence,pairs,p,threshold,detectable,verdict,rank_p,cliffs_delta,n_base,n_candidate,design,"
+                    + "ratio_high,confidence,interval,pairs,p,threshold,detectable,verdict,rank_p,cliffs_delta,n_base,n_candidate,design,"
                     + "value_text,baseline_text,outcome,notes,benchmark_full")
             .split(",", -1));
 
@@ -220,6 +220,7 @@ public final class MultiRunTable implements CommandOutput {
                 .with("n_base", ratio.baseCount())
                 .with("n_candidate", ratio.candidateCount())
                 .with("design", comparison.design().name())
+                .with("interval", comparison.intervalText().isEmpty() ? "" : comparison.intervalHeading())
                 .with("outcome", comparison.outcomeText())
                 .with("notes", comparison.notes());
     }
