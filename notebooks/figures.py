@@ -2,9 +2,10 @@
 
 from pathlib import Path
 
-import fizeau
 import matplotlib.pyplot as plt
 import numpy as np
+
+import fizeau
 
 DIRECTORY = Path(__file__).resolve().parents[1] / "docs" / "figures"
 # The run, the rows, the kind of chart and the panels per line of each figure.

@@ -75,7 +75,8 @@ class Comparison:
         return None
 
     def _lead_records(self, kind: str | None) -> pd.DataFrame:
-        lead = self.df[self.df.lead]
+        is_sweep_result = self.df.metric == "max-rate"
+        lead = self.df[is_sweep_result if is_sweep_result.any() else self.df.lead]
         if kind is None:
             kind = next((each for each in _KINDS if lead.ratio[lead.kind == each].notna().any()), "within")
         if kind not in set(lead.kind):

@@ -5,10 +5,11 @@ import unittest
 import warnings
 from pathlib import Path
 
-import fizeau
 import matplotlib
 import matplotlib.pyplot as plt
 import numpy as np
+
+import fizeau
 
 matplotlib.use("agg")
 

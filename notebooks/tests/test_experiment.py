@@ -8,8 +8,9 @@ import subprocess
 import unittest
 from pathlib import Path
 
-import fizeau
 from jupyter_client.manager import start_new_kernel
+
+import fizeau
 
 from .support import HERE
 from .test_package import temporary_directory

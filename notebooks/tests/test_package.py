@@ -9,8 +9,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-import fizeau
 import matplotlib.pyplot as plt
+
+import fizeau
 
 from .support import EXAMPLES, HERE, STORED, FigureTest, legend_labels, points, stored
 

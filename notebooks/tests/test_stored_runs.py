@@ -5,6 +5,7 @@ import re
 
 import numpy as np
 import pandas as pd
+
 from fizeau import _launcher
 
 from .support import STORED, FigureTest, points, stored
