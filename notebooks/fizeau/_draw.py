@@ -231,7 +231,9 @@ def _draw_percentiles(ax: Axes, line: dict, marks: Sequence[Mark], has_band: boo
 def _draw_points(ax: Axes, chart: dict, line: dict, marks: Sequence[Mark]) -> Line2D:
     x, y, low, high, kind = _columns(marks)
     is_horizontal, shape, colour = bool(chart.get("horizontal")), line["kind"], line["colour"]
-    marker = _MARKERS[line.get("marker", line["style"]) % len(_MARKERS)]
+    named = [each["name"] for each in chart["lines"] if each["name"] and each["kind"] == shape]
+    index = list(dict.fromkeys(named)).index(line["name"]) if line["name"] else 0
+    marker = _MARKERS[line.get("marker", index) % len(_MARKERS)]
     if shape == "model":
         tick = {"marker": "|" if is_horizontal else "_", "markersize": 2.6 * plt.rcParams["lines.markersize"]}
         style = {"linestyle": "", "markeredgewidth": 1.6, **tick} if "names" in chart else {"linestyle": ":"}
@@ -352,9 +354,8 @@ def _format_numbers(axis: Axis, description: dict, positions: Sequence[float]) -
     _set_limits(axis, low, high)
     is_narrow = axis.axis_name == "x" and _inches(axis.axes) < 45 * _font_inches()
     spread = np.log(positions) if is_log and len(positions) and positions[0] > 0 else np.array(positions)
-    digits = 3
     if len(spread) > 1 and np.diff(spread).min() >= np.ptp(spread) / (4.5 if is_narrow else 8.5):
-        locator, digits = ticker.FixedLocator(positions), 4
+        locator = ticker.FixedLocator(positions)
     elif not is_log or high / low < 4:
         locator = ticker.MaxNLocator(4 if is_narrow else 6, steps=[1, 2, 5, 10])
     else:
@@ -364,7 +365,7 @@ def _format_numbers(axis: Axis, description: dict, positions: Sequence[float]) -
     axis.set_major_locator(locator)
     axis.set_minor_locator(ticker.NullLocator())
     unit = "count" if description["unit"] == "mbit" else description["unit"]
-    axis.set_major_formatter(lambda value, _: _text.label(_text.number(value, unit, digits)))
+    axis.set_major_formatter(lambda value, _: _text.label(_text.number(value, unit)))
 
 
 def _legend(axes: Sequence[Axes], columns: int, handles: dict, is_beside: bool, may_grow: bool) -> None:

@@ -132,7 +132,7 @@ def _texts(frame: pd.DataFrame, column: str | None, units: Mapping[str, str]) ->
         return [""] * len(frame)
     if pd.api.types.is_numeric_dtype(frame[column]) and frame[column].dtype != bool:
         unit = _AXIS_UNITS.get(units.get(column, ""), "count")
-        return [f"{column}={_MISSING if pd.isna(v) else _text.number(v, unit, 15)}" for v in frame[column]]
+        return [f"{column}={_MISSING if pd.isna(v) else _text.number(v, unit)}" for v in frame[column]]
     return [f"{column}={_MISSING}" if pd.isna(value) else str(value) for value in frame[column]]
 
 

@@ -36,21 +36,21 @@ def unknown(kind: str, name: object, known: Iterable[object]) -> str:
     return f"unknown {kind} {name!r}.{hint} " + (f"Choose from: {', '.join(names)}" if names else "There is none.")
 
 
-def number(value: float, unit: str, digits: int = 3) -> str:
-    """Formats a tick of an axis whose unit is that of a chart description, such as ``time``."""
+def number(value: float, unit: str) -> str:
+    """Formats a tick of an axis whose unit is that of a chart description, such as ``time``. It is never rounded."""
+    value = float(f"{value:.12g}")  # a locator's arithmetic is inexact
     if unit == "percent":
-        return f"{value:.{digits}g}%"
+        return f"{value:.12g}%"
     if value == 0:
         return "0"
-    if unit == "count" and abs(value) < 1e5 and value % 1 == 0 and value % 100 != 0:
-        return f"{value:.0f}"  # such as 1024
-    if unit == "bytes" and value % 1024 == 0:
-        units = _BYTE_UNITS
+    if unit == "bytes":
+        units = _BYTE_UNITS if value % 1024 == 0 else _DECIMAL_BYTE_UNITS
     else:
-        value = float(f"{value:.{digits}g}")  # rounding can reach the next unit
-        units = {"time": _TIME_UNITS, "count": _COUNT_UNITS, "bytes": _DECIMAL_BYTE_UNITS}.get(unit, ((1, ""),))
-    factor, suffix = next((each for each in units if abs(value) >= each[0]), units[-1])
-    return f"{value / factor:g}{suffix}"
+        units = _TIME_UNITS if unit == "time" else _COUNT_UNITS[-1:] if unit != "count" and value < 1e4 else _COUNT_UNITS
+    # The largest unit that needs at most one decimal, so that 1024 stays as it is.
+    fitting = (each for each in units if abs(value) >= each[0] and round(value / each[0], 1) == value / each[0])
+    factor, suffix = next(fitting, units[-1])
+    return f"{value / factor:.12g}{suffix}"
 
 
 def latex(text: object) -> str:

@@ -140,6 +140,10 @@ class PlotTest(FigureTest):
         self.assertEqual(marked(lambda line: line.get_mfc() == "white"), set(zip(uncertain.rate, uncertain.value)))
         self.assertLessEqual({"invalid", "uncertain"}, set(legend_labels(ax)))
 
+    def test_a_tick_at_a_measured_value_is_exact(self):
+        for ax in (stored("jmh").charts["score"].draw(), stored("jmh").plot(x="bytes", hue="algorithm")):
+            self.assertEqual([tick.get_text() for tick in ax.get_xticklabels()], ["64", "1024", "16384"])
+
     def test_a_chart_draws_on_the_axes_of_the_caller(self):
         _, (left, right) = plt.subplots(1, 2, figsize=(12, 4))
         rows = stored("overview").query("transport == 'aeron-udp'")
