@@ -141,12 +141,9 @@ def _new_axes(charts: Sequence[dict], columns: int, share: bool) -> list[Axes]:
     return axes
 
 
-def _position(percentile: float, chart: dict) -> float:
-    """Returns the place of a percentile on a log 1/(1-q) axis. The maximum follows the highest other one."""
-    if percentile < 100:
-        return -math.log10(1 - percentile / 100)
-    others = [mark[0] for line in chart["lines"] for mark in line["marks"] if mark[0] < 100]
-    return math.floor(_position(max(others, default=0), chart) + 1e-9) + 1
+def _position(percentile: float) -> float:
+    """Returns the place of a percentile on a log 1/(1-q) axis."""
+    return -math.log10(1 - percentile / 100)
 
 
 def _draw_lines(ax: Axes, chart: dict) -> dict:
@@ -156,8 +153,7 @@ def _draw_lines(ax: Axes, chart: dict) -> dict:
     for line in chart["lines"]:
         marks = _marks(line)
         if is_percentile:
-            end = _position(100, chart)
-            marks = [mark._replace(x=end if mark.x >= 100 else _position(mark.x, chart)) for mark in marks]
+            marks = [mark._replace(x=_position(mark.x)) for mark in marks]
         if line["kind"] == "intervals":
             handle = _draw_intervals(ax, line, marks)
         elif line["kind"] == "reference":
@@ -223,6 +219,7 @@ def _draw_percentiles(ax: Axes, line: dict, marks: Sequence[Mark], has_band: boo
         ax.fill_between(x, low, high, color=line["colour"], alpha=0.12, linewidth=0)
     (solid,) = ax.plot(x[:certain], y[:certain], color=line["colour"], linestyle=dashes)
     ax.plot(x[max(0, certain - 1) :], y[max(0, certain - 1) :], color=line["colour"], linestyle=(0, (1, 1.5)))
+    ax.plot(x[-1:], y[-1:], color=line["colour"], marker=".")  # the maximum
     if (kind == INVALID).any():
         _draw_crosses(ax, {}, x[-1:], y[-1:], np.array([INVALID]))
     return solid
@@ -292,7 +289,7 @@ def _format(ax: Axes, chart: dict, peers: Sequence[dict]) -> None:
         limits = (-0.5, len(names) - 0.5)
         ax.set(**{"ylim": limits[::-1]} if is_horizontal else {"xlim": limits})
     elif chart["x"]["scale"] == "percentile":
-        _format_percentiles(ax, chart, inches)
+        _format_percentiles(ax, inches)
     elif chart["x"]["unit"] == "date":
         locator = dates.AutoDateLocator()
         x_axis.set(major_locator=locator, major_formatter=dates.ConciseDateFormatter(locator))
@@ -325,12 +322,12 @@ def _include_zero(axis: Axis) -> None:
         _set_limits(axis, -0.02 * high if low == 0 and axis.axis_name == "y" else 0, 1.05 * high)
 
 
-def _format_percentiles(ax: Axes, chart: dict, inches: float) -> None:
-    """Sets a tick at the maximum, and at as many percentiles as fit, starting with the most common ones."""
-    end = _position(100, chart)
+def _format_percentiles(ax: Axes, inches: float) -> None:
+    """Sets a tick at as many percentiles as fit, starting with the most common ones."""
+    end = ax.get_xlim()[1]
     character = _CHARACTER_WIDTH * _font_inches() * end / (0.55 * inches)  # in units of the axis
-    candidates = {"max": end, "99": 2, "50": _position(50, chart), "90": 1}
-    candidates.update({"99." + "9" * (nines - 2): nines for nines in range(3, end)})
+    candidates = {"99": 2, "50": _position(50), "90": 1}
+    candidates.update({"99." + "9" * (nines - 2): nines for nines in range(3, math.ceil(end))})
     ticks = {}
     for name, place in candidates.items():
         is_free = all(abs(place - other) > (len(name) + len(text)) / 2 * character for text, other in ticks.items())
@@ -364,8 +361,7 @@ def _format_numbers(axis: Axis, description: dict, positions: Sequence[float]) -
         locator = ticker.LogLocator(subs=multiples, numticks=20 if len(multiples) > 1 else 7)
     axis.set_major_locator(locator)
     axis.set_minor_locator(ticker.NullLocator())
-    unit = "count" if description["unit"] == "mbit" else description["unit"]
-    axis.set_major_formatter(lambda value, _: _text.label(_text.number(value, unit)))
+    axis.set_major_formatter(lambda value, _: _text.label(_text.number(value, description["unit"])))
 
 
 def _legend(axes: Sequence[Axes], columns: int, handles: dict, is_beside: bool, may_grow: bool) -> None:

@@ -14,7 +14,7 @@ COLOURS = "#0072B2 #D55E00 #009E73 #CC79A7 #E69F00 #56B4E9 #332288 #882255 #1177
 LINK_COLUMNS = ["link_delay_ns", "link_loss_percent", "link_bits_per_s"]
 
 _MIN_LOG_RANGE = 10
-_AXIS_UNITS = {"ns": "time", "ns/op": "time", "%": "percent", "B": "bytes", "date": "date"}
+_AXIS_UNITS = {"ns": "time", "ns/op": "time", "1/s": "count", "%": "percent", "B": "bytes", "date": "date"}
 _ERROR_BARS = {"ci": "95% CI within a run", "range": "min to max of forks", "jmh": "JMH's 99.9% CI", None: ""}
 _MISSING = "none"
 
@@ -49,8 +49,8 @@ def describe(
         _hue=_texts(frame, hue, units), _style=_texts(frame, style, units), _col=_texts(frame, col, units)
     )
     first = frame.iloc[0]
-    unit = _AXIS_UNITS.get(first.unit, "count")
-    label = first.label + (f" ({first.unit})" if unit == "count" and first.unit else "")
+    unit = _AXIS_UNITS.get(first.unit, "number")
+    label = first.label + (f" ({first.unit})" if unit == "number" and first.unit else "")
     has_bars = (frame._low < frame._high).any()
     chart = {
         "y": {
@@ -63,8 +63,8 @@ def describe(
     if is_numeric:
         is_date = units.get(x) == "date"
         frame = frame.assign(_x=dates.date2num(frame[x].to_numpy("datetime64[us]")) if is_date else frame[x])
-        x_unit = _AXIS_UNITS.get(units.get(x, ""), "count")
-        x_label = x + (f" ({units[x]})" if x_unit == "count" and units.get(x) else "")
+        x_unit = _AXIS_UNITS.get(units.get(x, ""), "number")
+        x_label = x + (f" ({units[x]})" if x_unit == "number" and units.get(x) else "")
         chart["x"] = {"label": x_label, "unit": x_unit, "scale": "linear" if is_date else _scale(frame._x, logx)}
     else:
         texts = _texts(frame, x, units)
@@ -131,7 +131,7 @@ def _texts(frame: pd.DataFrame, column: str | None, units: Mapping[str, str]) ->
     if column is None:
         return [""] * len(frame)
     if pd.api.types.is_numeric_dtype(frame[column]) and frame[column].dtype != bool:
-        unit = _AXIS_UNITS.get(units.get(column, ""), "count")
+        unit = _AXIS_UNITS.get(units.get(column, ""), "number")
         return [f"{column}={_MISSING if pd.isna(v) else _text.number(v, unit)}" for v in frame[column]]
     return [f"{column}={_MISSING}" if pd.isna(value) else str(value) for value in frame[column]]
 

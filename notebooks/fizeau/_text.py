@@ -46,11 +46,12 @@ def number(value: float, unit: str) -> str:
     if unit == "bytes":
         units = _BYTE_UNITS if value % 1024 == 0 else _DECIMAL_BYTE_UNITS
     else:
-        units = _TIME_UNITS if unit == "time" else _COUNT_UNITS[-1:] if unit != "count" and value < 1e4 else _COUNT_UNITS
+        is_small = unit != "count" and abs(value) < 1e4
+        units = _TIME_UNITS if unit == "time" else _COUNT_UNITS[-1:] if is_small else _COUNT_UNITS
     # The largest unit that needs at most one decimal, so that 1024 stays as it is.
     fitting = (each for each in units if abs(value) >= each[0] and round(value / each[0], 1) == value / each[0])
     factor, suffix = next(fitting, units[-1])
-    return f"{value / factor:.12g}{suffix}"
+    return f"{value / factor:.12g}{suffix}" + ("/s" if unit == "count" else "")
 
 
 def latex(text: object) -> str:

@@ -52,7 +52,7 @@ class StoredRunsTest(FigureTest):
             for mark in (mark for mark in line["marks"] if len(mark) > 1):
                 row, metric = mark[6] if len(mark) > 6 else line.get("row"), line.get("metric")
                 if chart.name == "percentiles":
-                    metric = "max" if mark[0] == 100 else f"p{mark[0]:g}" if mark[0] >= 90 else None
+                    metric = "max" if mark[5:6] == ["max"] else f"p{mark[0]:g}" if mark[0] >= 90 else None
                 if (row, metric) in frame.index:
                     record = frame.loc[row, metric]
                     yield chart.title, mark[1], [record.value, record.value * FACTORS.get(record.unit, 1)]
@@ -84,4 +84,4 @@ class StoredRunsTest(FigureTest):
         at_p99 = {line["name"]: next(mark[1] for mark in line["marks"] if mark[0] == 99) for line in lines}
 
         self.assertEqual(max(at_p99, key=at_p99.get), "aeron-ipc")
-        self.assertEqual({line["marks"][-1][0] for line in lines}, {100})
+        self.assertEqual({line["marks"][-1][5] for line in lines}, {"max"})

@@ -15,26 +15,33 @@ import java.util.Optional;
  * @param error the half-width of JMH's 99.9% confidence interval, which treats iterations as independent; NaN if JMH wrote none.
  */
 public record JmhScore(double score, double error) {
-    /** Returns JMH's result for a metric. It is empty if the metric is derived, or if the forks come from several JMH runs. */
-    public static Optional<JmhScore> of(final Row row, final Metric metric) {
-        final List<ForkResult> forks = row.successfulForks();
-        if (forks.isEmpty()) {
-            return Optional.empty();
+    private static final JmhScore NONE = new JmhScore(Double.NaN, Double.NaN);
+
+    /** Returns JMH's result for a metric. It is NaN if the metric is not one of JMH's, or if the forks come from several results. */
+    public static JmhScore of(final Row row, final Metric metric) {
+        final List<JmhResult> results = row.successfulForks().stream()
+                .filter(fork -> fork.indexInResult() == 0)
+                .flatMap(fork -> fork.result().stream())
+                .toList();
+        if (results.size() != 1) {
+            return NONE;
         }
-        final JmhResult result = forks.get(0).result().orElseThrow();
-        final JmhMetric primary = result.primary();
-        if (primary.forks().size() != forks.size()) {
-            return Optional.empty();
-        }
+        final JmhMetric primary = results.get(0).primary();
         final String id = metric.id();
         if (id.equals(Metrics.TIME.id()) || id.equals(Metrics.SAMPLE_MEAN.id())) {
-            return Optional.of(scaled(primary, ForkMetrics.nsPerOp(primary.unit())));
+            return scaled(primary, ForkMetrics.nsPerOp(primary.unit()));
         }
         if (id.equals(Metrics.THROUGHPUT.id())) {
-            return Optional.of(scaled(primary, ForkMetrics.opsPerSecond(primary.unit())));
+            return scaled(primary, ForkMetrics.opsPerSecond(primary.unit()));
         }
-        return (id.equals(MetricReaders.SCORE) ? Optional.of(primary) : result.secondary(id))
-                .map(found -> scaled(found, 1));
+        if (id.equals(MetricReaders.SCORE)) {
+            return scaled(primary, 1);
+        }
+        return results.get(0)
+                .secondary(id)
+                .filter(secondary -> secondary.unit().equals(metric.unit()))
+                .map(secondary -> scaled(secondary, 1))
+                .orElse(NONE);
     }
 
     private static JmhScore scaled(final JmhMetric metric, final double factor) {

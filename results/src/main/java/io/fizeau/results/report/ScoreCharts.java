@@ -7,7 +7,7 @@ import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.NumberParser;
-import io.fizeau.results.metric.JmhError;
+import io.fizeau.results.metric.JmhScore;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.JarRows;
@@ -248,7 +248,7 @@ final class ScoreCharts {
 
     private Chart chart(final RowSet rows, final List<ScenarioMember> measured, final Metric metric) {
         final boolean hasJmhErrors = !evaluation.run().hasManifest()
-                && measured.stream().anyMatch(member -> Double.isFinite(JmhError.of(member.row(), metric)));
+                && measured.stream().anyMatch(member -> Double.isFinite(JmhScore.of(member.row(), metric).error()));
         final List<Double> positions =
                 rows.parameter().map(name -> positions(rows.members(), name)).orElse(List.of());
         final ChartAxis x = new ChartAxis(
@@ -324,7 +324,7 @@ final class ScoreCharts {
         if (!hasJmhErrors) {
             return point;
         }
-        final double error = JmhError.of(member.row(), metric) * ChartAxis.factor(metric);
+        final double error = JmhScore.of(member.row(), metric).error() * ChartAxis.factor(metric);
         final double low = point.y() < 0 ? point.y() - error : Math.max(0, point.y() - error);
         return new ChartPoint(x, point.y(), low, point.y() + error, point.kind(), point.note(), point.row());
     }

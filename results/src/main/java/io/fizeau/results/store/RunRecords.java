@@ -57,7 +57,6 @@ final class RunRecords {
     private final RunEvaluation evaluation;
     private final String runName;
     private final Palette palette;
-    private final Map<RowKey, Long> rowIndexes = new HashMap<>();
     private final RecordSink sink;
     private final List<String> problems = new ArrayList<>();
 
@@ -67,7 +66,6 @@ final class RunRecords {
         this.runName = runName;
         this.sink = sink;
         this.palette = new Palette(List.of(evaluation));
-        run.rows().forEach(row -> rowIndexes.put(row.key(), (long) rowIndexes.size()));
     }
 
     /**
@@ -156,14 +154,10 @@ final class RunRecords {
         }
     }
 
-    private long indexOf(final RowKey key) {
-        return Objects.requireNonNull(rowIndexes.get(key));
-    }
-
     private void addRow(final Scenario scenario, final ScenarioMember member) {
         final Row row = member.row();
         final RowKey key = row.key();
-        final long rowIndex = indexOf(key);
+        final long rowIndex = evaluation.rowIndex(key);
         final TransportParameter transport = TransportParameter.parse(key.transport());
         final LinkParameter link = LinkParameter.of(key);
         final String congestion = key.param("congestion");
@@ -256,7 +250,7 @@ final class RunRecords {
                 rowIndex,
                 comparison.row(),
                 comparison.metric().id(),
-                indexOf(comparison.baseline()),
+                (long) evaluation.rowIndex(comparison.baseline()),
                 textOrNull(scenario.member(comparison.baseline()).name()),
                 finiteOrNull(comparison.reportedRatio()),
                 finiteOrNull(estimate.low()),
@@ -269,7 +263,7 @@ final class RunRecords {
 
     private void addMetric(final long rowIndex, final Row row, final MetricValue value, final boolean isValid) {
         final Interval interval = RowIntervals.withinRun(row, value);
-        final Optional<JmhScore> score = JmhScore.of(row, value.metric());
+        final JmhScore score = JmhScore.of(row, value.metric());
         addRowRecord(
                 StoreTable.METRICS,
                 rowIndex,
@@ -287,8 +281,8 @@ final class RunRecords {
                 value.isRescaled(),
                 finiteOrNull(interval.low()),
                 finiteOrNull(interval.high()),
-                finiteOrNull(score.map(JmhScore::score).orElse(Double.NaN)),
-                finiteOrNull(score.map(JmhScore::error).orElse(Double.NaN)),
+                finiteOrNull(score.score()),
+                finiteOrNull(score.error()),
                 textOrNull(value.metric().label()),
                 value.text());
     }
