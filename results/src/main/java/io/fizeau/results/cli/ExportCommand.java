@@ -1,9 +1,9 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunOutputs;
 import io.fizeau.results.store.CsvExport;
 import io.fizeau.results.store.ExportProgress;

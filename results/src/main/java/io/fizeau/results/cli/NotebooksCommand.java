@@ -1,8 +1,8 @@
 package io.fizeau.results.cli;
 
+import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunFiles;
-import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,8 +13,9 @@ final class RunListParameter {
     @Parameters(
             paramLabel = "[NAME=]RUN",
             arity = "0..*",
-            description = "run folders, packed runs or directories of them, their names or labels under --runs, JMH JSON files, or '"
-                    + RunResolver.LATEST + "' (default: all runs under --runs)")
+            description =
+                    "run folders, packed runs or directories of them, their names or labels under --runs, JMH JSON files, or '"
+                            + RunResolver.LATEST + "' (default: all runs under --runs)")
     private List<String> arguments = new ArrayList<>();
 
     @Mixin

@@ -1,12 +1,12 @@
 package io.fizeau.results.document;
 
-import java.util.Optional;
-import java.util.stream.Stream;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Parses numbers with units (see {@code docs/reference/values.md}). A malformed value is NaN, and the caller checks the

@@ -1,13 +1,11 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.JmhMetric;
 import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The score that JMH itself computed over all forks of a row, in the unit of a metric. Immutable.

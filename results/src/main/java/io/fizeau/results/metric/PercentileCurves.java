@@ -79,7 +79,8 @@ public final class PercentileCurves {
 
     /** Returns all samples of one of a row's {@linkplain RowCurves#curves() curves}, in nanoseconds. */
     public static Samples histogramNs(final Row row, final String latencyName) {
-        final Percentile max = new Percentile(latencyName.equals(SAMPLED) ? Percentile.CLOSED_LOOP : latencyName, "max");
+        final Percentile max =
+                new Percentile(latencyName.equals(SAMPLED) ? Percentile.CLOSED_LOOP : latencyName, "max");
         return Samples.merge(row.successfulForks().stream().map(max::samples).toList());
     }
 

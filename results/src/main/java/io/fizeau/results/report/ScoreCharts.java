@@ -248,7 +248,9 @@ final class ScoreCharts {
 
     private Chart chart(final RowSet rows, final List<ScenarioMember> measured, final Metric metric) {
         final boolean hasJmhErrors = !evaluation.run().hasManifest()
-                && measured.stream().anyMatch(member -> Double.isFinite(JmhScore.of(member.row(), metric).error()));
+                && measured.stream()
+                        .anyMatch(member -> Double.isFinite(
+                                JmhScore.of(member.row(), metric).error()));
         final List<Double> positions =
                 rows.parameter().map(name -> positions(rows.members(), name)).orElse(List.of());
         final ChartAxis x = new ChartAxis(

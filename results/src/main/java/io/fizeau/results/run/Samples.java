@@ -1,10 +1,10 @@
 package io.fizeau.results.run;
 
-import java.util.function.BiConsumer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 

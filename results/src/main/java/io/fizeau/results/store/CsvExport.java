@@ -1,9 +1,5 @@
 package io.fizeau.results.store;
 
-import io.fizeau.results.run.RunArgument;
-import io.fizeau.results.run.RunName;
-import io.fizeau.results.run.RunNames;
-import io.fizeau.results.run.RunReader;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Json;
@@ -11,6 +7,10 @@ import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.RunName;
+import io.fizeau.results.run.RunNames;
+import io.fizeau.results.run.RunReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +44,8 @@ public final class CsvExport {
      * @param arguments the runs, which are named as in a comparison.
      * @throws ResultsException if the directory is not writable.
      */
-    public static ExportReport write(final List<RunArgument> arguments, final Path directory, final ExportProgress progress) {
+    public static ExportReport write(
+            final List<RunArgument> arguments, final Path directory, final ExportProgress progress) {
         try (CsvFiles files = new CsvFiles(directory)) {
             final ExportReport report = new Ingestion(new CsvTarget(files), progress).ingestAll(arguments);
             if (report.readCount() > 0) {

@@ -1,12 +1,12 @@
 package io.fizeau.results.store;
 
-import io.fizeau.results.run.RunArgument;
-import io.fizeau.results.run.RunName;
 import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunFile;
 import io.fizeau.results.run.RunFiles;
+import io.fizeau.results.run.RunName;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,8 +47,7 @@ final class Ingestion {
             final Path location = runs.get(i).location();
             final Path file = PackedRun.resolveArchive(location).orElse(location);
             try {
-                ingestSource(
-                        new IngestSource(names.get(i).run(), names.get(i).side(), file, fingerprint(file)));
+                ingestSource(new IngestSource(names.get(i).run(), names.get(i).side(), file, fingerprint(file)));
             } catch (final ResultsException e) {
                 (e.isEmptyRun() ? notices : problems).add(String.valueOf(e.getMessage()));
             }

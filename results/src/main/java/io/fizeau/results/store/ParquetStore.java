@@ -1,12 +1,12 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.file.ScratchDirectory;
+import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunName;
 import io.fizeau.results.run.RunNames;
 import io.fizeau.results.run.ShortNames;
-import io.fizeau.results.file.ScratchDirectory;
-import io.fizeau.results.run.ResultsException;
-import io.fizeau.results.run.Run;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -84,7 +84,10 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
      * @throws ResultsException if the directory is not writable or another process has locked it.
      */
     public static ExportReport update(
-            final List<RunArgument> arguments, final Path directory, final boolean prune, final ExportProgress progress) {
+            final List<RunArgument> arguments,
+            final Path directory,
+            final boolean prune,
+            final ExportProgress progress) {
         try (ParquetStore store = open(directory)) {
             final Set<String> deletedRuns = prune ? store.deletedRuns() : Set.of();
             // Prune first, so that a moved run is not treated as a duplicate of its old entry.

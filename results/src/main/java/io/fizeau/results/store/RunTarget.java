@@ -1,8 +1,8 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunName;
-import io.fizeau.results.run.Run;
 import java.util.List;
 import java.util.Optional;
 

@@ -12,9 +12,10 @@ import java.util.Locale;
  */
 public enum StoreTable {
     /** One record per run. */
-    RUNS("side VARCHAR, location VARCHAR, label VARCHAR, started_at TIMESTAMP, ended_at TIMESTAMP, complete BOOLEAN, incomplete_reason VARCHAR,"
-            + " preset VARCHAR, topology VARCHAR, version VARCHAR, commit VARCHAR, host_name VARCHAR,"
-            + " cpu VARCHAR, cpus BIGINT, kernel VARCHAR, jdk VARCHAR, command VARCHAR, hosts VARCHAR"),
+    RUNS(
+            "side VARCHAR, location VARCHAR, label VARCHAR, started_at TIMESTAMP, ended_at TIMESTAMP, complete BOOLEAN, incomplete_reason VARCHAR,"
+                    + " preset VARCHAR, topology VARCHAR, version VARCHAR, commit VARCHAR, host_name VARCHAR,"
+                    + " cpu VARCHAR, cpus BIGINT, kernel VARCHAR, jdk VARCHAR, command VARCHAR, hosts VARCHAR"),
     /** One record per variant of a run. */
     VARIANTS("variant VARCHAR, baseline BOOLEAN, transport VARCHAR, against VARCHAR, plugins VARCHAR, java VARCHAR,"
             + " jvm_args VARCHAR, version VARCHAR, commit VARCHAR, jdk VARCHAR, collector VARCHAR,"

@@ -29,7 +29,8 @@ class IntervalTest {
     @Test
     void shouldUseTheTabulatedRanksForTheMedian() {
         // Le Boudec, table A.1.
-        assertThat(Interval.ofMedian(IntStream.rangeClosed(1, 20).asDoubleStream().toArray()))
+        assertThat(Interval.ofMedian(
+                        IntStream.rangeClosed(1, 20).asDoubleStream().toArray()))
                 .isEqualTo(new Interval(6, 15));
     }
 

@@ -1,15 +1,15 @@
 package io.fizeau.results.store;
 
-import io.fizeau.results.run.RunArgument;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
+import io.fizeau.results.run.RunArgument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -77,15 +77,12 @@ class CsvExportTest {
 
         assertThat(out.resolve("runs.csv"))
                 .content()
-                .contains(
-                        ",\"csv, \"\"quoted\"\"\",2026-01-03T10:11:12.345678901Z,",
-                        ",2,Linux version 6");
+                .contains(",\"csv, \"\"quoted\"\"\",2026-01-03T10:11:12.345678901Z,", ",2,Linux version 6");
         assertThat(out.resolve("rows.csv"))
                 .content()
-                .contains(
-                        "csv,0,RoundTripBenchmark.closed,io.fizeau.bench.suite.RoundTripBenchmark.closed,"
-                                + "sample,,tcp-nio,spinning,32,,,\"{\"\"messageBytes\"\":\"\"32\"\",\"\"transport\"\":\"\"tcp-nio\"\"}\","
-                                + "3,1,true,,\"1 of 4 forks failed: it \"\"broke\"\",\nbadly\"")
+                .contains("csv,0,RoundTripBenchmark.closed,io.fizeau.bench.suite.RoundTripBenchmark.closed,"
+                        + "sample,,tcp-nio,spinning,32,,,\"{\"\"messageBytes\"\":\"\"32\"\",\"\"transport\"\":\"\"tcp-nio\"\"}\","
+                        + "3,1,true,,\"1 of 4 forks failed: it \"\"broke\"\",\nbadly\"")
                 .contains(",OpenLoopBenchmark.offered,", ",tcp-nio,spinning,32,10000,,");
         assertThat(out.resolve("forks.csv"))
                 .content()
@@ -96,8 +93,7 @@ class CsvExportTest {
                 .doesNotContain("NaN", "E-", "null");
         assertThat(out.resolve("percentiles.csv"))
                 .content()
-                .contains(
-                        "csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,sample,90,8002,8000,8002,612,true,false\r\n");
+                .contains("csv,0,RoundTripBenchmark.closed,,tcp-nio,32,,,sample,90,8002,8000,8002,612,true,false\r\n");
     }
 
     @Test
@@ -137,7 +133,8 @@ class CsvExportTest {
             runs.add(new RunArgument(name, StoreFixture.run(parent, "same", 1, 8_000 + runs.size())));
         }
 
-        assertThat(CsvExport.write(runs, temp.resolve("out"), SILENT).readCount()).isEqualTo(4);
+        assertThat(CsvExport.write(runs, temp.resolve("out"), SILENT).readCount())
+                .isEqualTo(4);
 
         assertThat(Files.readAllLines(temp.resolve("out/runs.csv")))
                 .satisfiesExactly(

@@ -1,13 +1,13 @@
 package io.fizeau.results.store;
 
-import io.fizeau.results.run.RunArgument;
-import io.fizeau.results.run.TimelineBin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.TimelineBin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +121,8 @@ class ParquetStoreIT {
         export(existing);
         assertThat(runNames()).hasSize(2);
 
-        assertThat(ParquetStore.update(StoreFixture.unnamed(List.of(existing)), store, true, SILENT).removedCount())
+        assertThat(ParquetStore.update(StoreFixture.unnamed(List.of(existing)), store, true, SILENT)
+                        .removedCount())
                 .isEqualTo(1);
 
         assertStoreContains(existing);
@@ -193,8 +194,8 @@ class ParquetStoreIT {
         export(run);
 
         assertThat(export(other).problems())
-                .containsExactly(
-                        other + ": skipped, because the store contains another run with the same name: " + run + "; name this one with NAME=RUN");
+                .containsExactly(other + ": skipped, because the store contains another run with the same name: " + run
+                        + "; name this one with NAME=RUN");
         ParquetStore.update(List.of(new RunArgument("other", other)), store, false, SILENT);
         assertThat(runNames()).containsExactlyInAnyOrder(String.valueOf(run.getFileName()), "other");
     }

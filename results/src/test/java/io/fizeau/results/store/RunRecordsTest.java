@@ -41,7 +41,8 @@ class RunRecordsTest {
         assertThat(where(StoreTable.PARAMETERS, "parameter", "messageBytes").get(0))
                 .containsEntry("number", 32.0)
                 .containsEntry("unit", "B");
-        assertThat(where(StoreTable.PARAMETERS, "parameter", "transport").get(0)).containsEntry("number", null);
+        assertThat(where(StoreTable.PARAMETERS, "parameter", "transport").get(0))
+                .containsEntry("number", null);
     }
 
     @Test
@@ -60,9 +61,10 @@ class RunRecordsTest {
     void shouldBeConsistentInEveryStoredRun() throws IOException {
         for (final Path run : StoredRuns.all()) {
             records = StoreFixture.records(run);
-            records.forEach((table, lines) -> assertThat(lines.stream().map(List::size).distinct())
-                    .as("%s of %s", table, run)
-                    .isSubsetOf(table.columns().size()));
+            records.forEach(
+                    (table, lines) -> assertThat(lines.stream().map(List::size).distinct())
+                            .as("%s of %s", table, run)
+                            .isSubsetOf(table.columns().size()));
             assertIntervalsContainTheirValues(run);
             assertHistogramsGiveThePercentiles(run);
         }
@@ -73,7 +75,8 @@ class RunRecordsTest {
             if (metric.get("within_run_low") instanceof Double low) {
                 assertThat(number(metric, "value"))
                         .as("%s: %s", run, metric)
-                        .isBetween(low - 1e-9 * Math.abs(low), number(metric, "within_run_high") + 1e-9 * Math.abs(low));
+                        .isBetween(
+                                low - 1e-9 * Math.abs(low), number(metric, "within_run_high") + 1e-9 * Math.abs(low));
             }
         }
     }
@@ -83,8 +86,11 @@ class RunRecordsTest {
                 table(StoreTable.HISTOGRAMS).stream().collect(Collectors.groupingBy(RunRecordsTest::curve));
         for (final Map<String, Object> point : where(StoreTable.PERCENTILES, "percentile", 99.0)) {
             final List<Map<String, Object>> buckets = Objects.requireNonNull(histograms.get(curve(point)));
-            double remaining =
-                    0.99 * buckets.stream().mapToDouble(bucket -> number(bucket, "count")).sum() - 1e-6;
+            double remaining = 0.99
+                            * buckets.stream()
+                                    .mapToDouble(bucket -> number(bucket, "count"))
+                                    .sum()
+                    - 1e-6;
             int index = -1;
             while (remaining > 0) {
                 remaining -= number(buckets.get(++index), "count");

@@ -140,7 +140,8 @@ public final class StoreBenchmark {
             runs = entries.sorted().toList();
         }
         final long startNs = System.nanoTime();
-        final ExportReport report = ParquetStore.update(StoreFixture.unnamed(runs), directory.resolve("store"), false, PROGRESS);
+        final ExportReport report =
+                ParquetStore.update(StoreFixture.unnamed(runs), directory.resolve("store"), false, PROGRESS);
         final double elapsedSeconds = seconds(startNs);
         print(
                 "export: %d read, %d unchanged, %.2f s including DuckDB startup, %.2f ms per run read",

@@ -1,10 +1,10 @@
 package io.fizeau.results.store;
 
+import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import io.fizeau.results.RunFolderBuilder;
-import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

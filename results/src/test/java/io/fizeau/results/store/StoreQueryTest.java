@@ -30,7 +30,8 @@ class StoreQueryTest {
         // The directory name needs SQL quoting.
         store = temp.resolve("it's a store");
         ParquetStore.update(
-                StoreFixture.unnamed(List.of(StoreFixture.run(runs, "first", 1, 8_000), StoreFixture.run(runs, "second", 2, 9_000))),
+                StoreFixture.unnamed(
+                        List.of(StoreFixture.run(runs, "first", 1, 8_000), StoreFixture.run(runs, "second", 2, 9_000))),
                 store,
                 false,
                 new ExportProgress(line -> {}, () -> 0));
@@ -52,7 +53,8 @@ class StoreQueryTest {
         builder.useVariant("g1", "-XX:+UseG1GC").closed(0, "udp", 100);
         builder.tck(0, "FAILED", "order").useVariant("zgc", "-XX:+UseZGC").closed(0, "udp", 200);
         builder.tck(0, "PASSED", "").manifest().put("baseline", "zgc");
-        ParquetStore.update(StoreFixture.unnamed(List.of(builder.write())), store, false, new ExportProgress(line -> {}, () -> 0));
+        ParquetStore.update(
+                StoreFixture.unnamed(List.of(builder.write())), store, false, new ExportProgress(line -> {}, () -> 0));
 
         assertThat(query("SELECT jvm_args, baseline, value FROM forks JOIN variants USING (run, variant)"
                         + " WHERE metric = 'p50' ORDER BY value"))

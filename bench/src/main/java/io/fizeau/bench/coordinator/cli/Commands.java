@@ -22,7 +22,9 @@ final class Commands {
                     "Analyse",
                     new CommandEntry("show", "results, HTML report or progress of a run", unused -> new ShowCommand()),
                     new CommandEntry(
-                            "compare", "compare runs side by side; a regression gate for CI", unused -> new CompareCommand()),
+                            "compare",
+                            "compare runs side by side; a regression gate for CI",
+                            unused -> new CompareCommand()),
                     new CommandEntry("export", "write runs as Parquet, CSV or ZIP", unused -> new ExportCommand()),
                     new CommandEntry("query", "run SQL on exported runs", unused -> new QueryCommand()),
                     new CommandEntry(
