@@ -81,7 +81,7 @@ final class DuplicateRunDetector {
     private static List<String> hashes(final Run run) throws IOException {
         final List<String> hashes = new ArrayList<>();
         for (final RunFile file : run.files().jmhResults()) {
-            hashes.add(RunFile.sha256(List.of(file)));
+            hashes.add(RunFile.checksum(List.of(file)));
         }
         return hashes;
     }

@@ -3,13 +3,14 @@ package io.fizeau.results.run;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.Checksum;
 
 /** A read-only handle for one file of a run, which need not exist. Obtained from {@link RunFiles}. Thread-safe. */
 public final class RunFile {
@@ -70,22 +71,20 @@ public final class RunFile {
     }
 
     /**
-     * Returns the hexadecimal SHA-256 of the concatenated files, using constant memory.
+     * Returns a hexadecimal checksum of 64 bits of the concatenated files, using constant memory. It finds copies, and is not
+     * cryptographic: without the C2 compiler, SHA-256 takes a fifth of the time of an export.
      *
      * @throws IOException if a file cannot be read.
      */
-    public static String sha256(final List<RunFile> files) throws IOException {
-        try {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (final RunFile file : files) {
-                try (InputStream in = new DigestInputStream(file.open(), digest)) {
-                    in.transferTo(OutputStream.nullOutputStream());
-                }
+    public static String checksum(final List<RunFile> files) throws IOException {
+        final Checksum first = new CRC32();
+        final Checksum second = new CRC32C();
+        for (final RunFile file : files) {
+            try (InputStream in = new CheckedInputStream(new CheckedInputStream(file.open(), first), second)) {
+                in.transferTo(OutputStream.nullOutputStream());
             }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
+        return HexFormat.of().toHexDigits(first.getValue() << Integer.SIZE | second.getValue());
     }
 
     /** Returns an exception that names this file and the problem. */

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +35,7 @@ public record TimelineBin(
     public static final String CSV_HEADER = header(List.of(DisturbanceKind.values()));
 
     private static final int LATENCY_COLUMN_COUNT = 5;
-    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+    private static final int MAX_DIGITS = 18;
 
     private static String header(final List<DisturbanceKind> kinds) {
         return kinds.stream().map(DisturbanceKind::column).collect(Collectors.joining(",", LATENCY_COLUMNS, ""));
@@ -101,7 +100,11 @@ public record TimelineBin(
     }
 
     private static long number(final String text) throws CorruptLogException {
-        if (!NUMBER.matcher(text).matches()) {
+        boolean isNumber = !text.isEmpty() && text.length() <= MAX_DIGITS;
+        for (int i = 0; i < text.length() && isNumber; i++) {
+            isNumber = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+        }
+        if (!isNumber) {
             throw new CorruptLogException("has a malformed line");
         }
         return Long.parseLong(text);

@@ -127,7 +127,7 @@ final class Ingestion {
         }
     }
 
-    /** Returns the SHA-256 of the manifest and all fork results, which identifies copies of a run. */
+    /** Returns the checksum of the manifest and all fork results, which identifies copies of a run. */
     private static String hash(final Run run) {
         final RunFiles files = run.files();
         final List<RunFile> content = new ArrayList<>(partManifests(files));
@@ -140,7 +140,7 @@ final class Ingestion {
 
     private static String hash(final Path location, final List<RunFile> content) {
         try {
-            return RunFile.sha256(content);
+            return RunFile.checksum(content);
         } catch (final IOException e) {
             throw ResultsException.unreadable(location, e);
         }
