@@ -54,7 +54,8 @@ class LoadTest(FigureTest):
         frame = stored("overview").df
 
         self.assertEqual(frame.messageBytes.dtype, "int64")
-        self.assertEqual(set(frame.rtoMin.dropna()), {200e6})
+        self.assertEqual(set(frame.rtoMin.dropna()), {"200ms", "host"})
+        self.assertEqual(set(stored("quick").df.deadline.dropna()), {1e9})
         self.assertEqual(frame.valid.dtype, bool)
 
     def test_a_parameter_cannot_replace_a_column_or_lose_a_value(self):

@@ -52,7 +52,7 @@ final class RunResolver {
         final List<Path> runs = list(
                 location,
                 entry -> Files.isDirectory(entry)
-                        ? RunReader.isRunFolder(entry)
+                        ? RunReader.isRunFolder(entry) || Files.exists(entry.resolve("jmh.json"))
                         : isPacked(entry) || entry.toString().endsWith(".json"));
         return runs.isEmpty() ? List.of(location) : runs;
     }

@@ -97,9 +97,7 @@ public final class RunReader {
 
     /** Returns whether a directory directly contains the files of a run. It does not validate them. */
     public static boolean isRunFolder(final Path directory) {
-        return Stream.of(MANIFEST, RunParts.JOB, "jmh", "jmh.json")
-                .map(directory::resolve)
-                .anyMatch(Files::exists);
+        return Stream.of(MANIFEST, RunParts.JOB, "jmh").map(directory::resolve).anyMatch(Files::exists);
     }
 
     private static Manifest placeholder(final RunFiles files) {

@@ -187,7 +187,7 @@ class ParquetStoreIT {
     }
 
     @Test
-    void shouldStoreAnotherRunWithTheSameNameOnlyUnderANewName() {
+    void shouldStoreAnotherRunWithTheSameNameOnlyUnderANewName() throws IOException {
         final Path run = StoreFixture.run(runs, "run", 1, 8_000);
         final Path other = StoreFixture.run(temp.resolve("elsewhere"), "run", 1, 9_000);
         touch(other);
