@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramIterationValue;
 
 /**
  * An immutable histogram of values and counts, like JMH's {@code rawDataHistogram} in SampleTime mode.
@@ -76,8 +75,12 @@ public final class Samples {
     /** Copies a histogram. As in its own percentiles, a bucket stands for its highest value. */
     public static Samples of(final Histogram histogram) {
         final Builder builder = new Builder();
-        for (final HistogramIterationValue bucket : histogram.recordedValues()) {
-            builder.add((double) bucket.getValueIteratedTo(), bucket.getCountAddedInThisIterationStep());
+        // The histogram's own iterator also computes percentiles, which made it the largest cost of reading a run.
+        final long max = histogram.getMaxValue();
+        for (long value = histogram.getMinValue(); value >= 0 && value <= max; ) {
+            final long highest = histogram.highestEquivalentValue(value);
+            builder.add((double) highest, histogram.getCountAtValue(value));
+            value = highest + 1;
         }
         return builder.build();
     }
