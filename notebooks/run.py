@@ -88,7 +88,21 @@ def _execute(notebook: nbformat.NotebookNode, directory: Path) -> str:
     except nbclient.exceptions.CellExecutionError as error:
         failed = [any(output.output_type == "error" for output in cell.get("outputs", [])) for cell in notebook.cells]
         return f"cell {failed.index(True) + 1} of {len(failed)}: {error.ename}: {error.evalue}"
+    for cell in notebook.cells:
+        if cell.cell_type == "code":
+            cell.outputs = _joined(cell.outputs)
     return ""
+
+
+def _joined(outputs: list[nbformat.NotebookNode]) -> list[nbformat.NotebookNode]:
+    """Joins consecutive lines of progress, each of which would otherwise be a block of its own."""
+    joined = []
+    for output in outputs:
+        if joined and output.output_type == joined[-1].output_type == "stream" and output.name == joined[-1].name:
+            joined[-1].text += output.text
+        else:
+            joined.append(output)
+    return joined
 
 
 def _write_page(notebook: nbformat.NotebookNode, path: Path) -> None:

@@ -73,7 +73,7 @@ class Charts(Mapping):
 
         Args:
             name: the kind, such as ``availability``.
-            col_wrap: the number of panels per line.
+            col_wrap: the number of columns of panels.
 
         Returns:
             The axes; an array of them if there are several charts.

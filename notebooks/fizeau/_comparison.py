@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import functools
+import math
 import os
 import textwrap
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 
 import pandas as pd
@@ -13,7 +14,8 @@ import pandas as pd
 from . import _text
 
 _KINDS = ("within", "between")
-_TITLE_WIDTH = 64
+_TESTED = ("BETTER", "WORSE", "CHANGED", "EQUIVALENT", "INCONCLUSIVE")
+_TITLE_WIDTH = 42  # characters in one column of a paper
 
 
 class Comparison:
@@ -40,9 +42,9 @@ class Comparison:
         caption: str | None = None,
         label: str | None = None,
     ) -> str | None:
-        r"""Renders each scenario's lead metric and outcomes as a LaTeX table, which needs ``\usepackage{booktabs}``.
+        r"""Renders each scenario's values and ratios as a LaTeX table, which needs ``\usepackage{booktabs}``.
 
-        All text from the runs is escaped.
+        Runs stand side by side. A ratio is the value divided by that of its baseline. Text from the runs is escaped.
 
         Args:
             buf: a file to write instead of returning the text.
@@ -54,17 +56,31 @@ class Comparison:
             ValueError: if there is no comparison of this kind.
         """
         records = self._lead_records(kind)
-        names = ["row"] + (
-            ["side" if records.kind.iloc[0] == "between" else "run"] if records.run.nunique() > 1 else []
-        )
-        lines = [r"\begin{tabular}{" + "l" * len(names) + "rl}"]
+        is_between = records.kind.iloc[0] == "between"
+        if is_between:
+            records = records.dropna(subset=["value", "baseline_value"]).assign(run=records.side)
+        runs = list(records.run.unique())
+        has_ratios = records.ratio.notna().any() or records.outcome.notna().any()
+        formats = "l" + "r" * is_between + ("rl" if has_ratios else "r") * len(runs)
+        lines = [rf"\begin{{tabular}}{{{formats}}}", r"\toprule"]
+        if is_between or len(runs) > 1:
+            names = [rf"\multicolumn{{{1 + has_ratios}}}{{c}}{{{_text.latex(run)}}}" for run in runs]
+            base = [_text.latex(records.baseline.iloc[0])] if is_between else []
+            lines += [" & ".join(["", *base, *names]) + r" \\", r"\midrule"]
         for (title, metric), scenario in records.groupby(["scenario", "metric_label"], sort=False, dropna=False):
-            lines.append(r"\toprule" if len(lines) == 1 else r"\midrule")
-            for part in textwrap.wrap("" if pd.isna(title) else title, _TITLE_WIDTH):
-                lines.append(rf"\multicolumn{{{len(names) + 2}}}{{l}}{{\textbf{{{_text.latex(part)}}}}} \\")
-            lines += [_latex_row([""] * len(names) + [metric, _outcome_heading(scenario)]), r"\midrule"]
-            lines += [_latex_row(cells) for cells in scenario[[*names, "value_text", "outcome"]].fillna("").to_numpy()]
-        lines += [r"\bottomrule", r"\end{tabular}"]
+            for part in textwrap.wrap("" if pd.isna(title) else title, _TITLE_WIDTH * len(runs)):
+                lines.append(rf"\multicolumn{{{len(formats)}}}{{l}}{{\textbf{{{_text.latex(part)}}}}} \\")
+            headings = [""] + [metric] * is_between
+            for run in runs:
+                headings += [metric] + [_ratio_heading(scenario[scenario.run == run])] * has_ratios
+            lines.append(_latex_row(map(_text.latex, headings)))
+            for name, row in scenario.groupby("row", sort=False):
+                cells = [_text.latex(name)] + [_value(row.baseline_text.iloc[0])] * is_between
+                by_run = {record.run: [_value(record.value_text), _ratio(record)] for record in row.itertuples()}
+                cells += [cell for run in runs for cell in by_run.get(run, ["", ""])[: 1 + has_ratios]]
+                lines.append(_latex_row(cells))
+            lines.append(r"\midrule")
+        lines[-1:] = [r"\bottomrule", r"\end{tabular}"]
         if caption or label:
             head = [rf"\{name}{{{value}}}" for name, value in (("caption", caption), ("label", label)) if value]
             lines = [r"\begin{table}", r"\centering", *head, *lines, r"\end{table}"]
@@ -75,8 +91,9 @@ class Comparison:
         return None
 
     def _lead_records(self, kind: str | None) -> pd.DataFrame:
-        is_sweep_result = self.df.metric == "max-rate"
-        lead = self.df[is_sweep_result if is_sweep_result.any() else self.df.lead]
+        # The result of a sweep is its max rate, and not each rate that it tried.
+        is_max_rate = self.df.metric == "max-rate"
+        lead = self.df[self.df.lead & (is_max_rate | ~self.df.run.isin(self.df.run[is_max_rate]))]
         if kind is None:
             kind = next((each for each in _KINDS if lead.ratio[lead.kind == each].notna().any()), "within")
         if kind not in set(lead.kind):
@@ -98,15 +115,33 @@ class Comparison:
         return _text.preformatted(self._printed)
 
 
-def _latex_row(cells: list) -> str:
-    return " & ".join(map(_text.latex, cells)) + r" \\"
+def _latex_row(cells: Iterable[str]) -> str:
+    return " & ".join(cells) + r" \\"
 
 
-def _outcome_heading(scenario: pd.DataFrame) -> str:
-    baselines = scenario.baseline.dropna().unique()
+def _value(text: str | float) -> str:
+    """Typesets a printed value with its marks."""
+    escaped = _text.latex("" if pd.isna(text) else text)
+    for plain, typeset in ((" us", r" \textmu{}s"), (_text.latex(">="), r"$\geq$"), (_text.latex("~"), r"$\sim$")):
+        escaped = escaped.replace(plain, typeset)
+    return escaped
+
+
+def _ratio(record: tuple) -> str:
+    """Typesets a ratio with its interval. One that could not be tested gets the reason instead."""
+    if record.verdict == "RUN_CONFOUNDED" and record.ratio > 0:
+        return _significant(record.ratio)
+    if record.verdict not in _TESTED or not 0 < record.ratio_low <= record.ratio_high < math.inf:
+        return _text.latex("" if pd.isna(record.outcome) else record.outcome)
+    return f"{_significant(record.ratio)} [{_significant(record.ratio_low)}, {_significant(record.ratio_high)}]"
+
+
+def _significant(value: float) -> str:
+    return f"{value:.{max(0, 2 - math.floor(math.log10(value)))}f}"
+
+
+def _ratio_heading(scenario: pd.DataFrame) -> str:
+    baselines, levels = scenario.baseline.dropna().unique(), scenario.interval.dropna().unique()
     if len(baselines) == 0:
         return ""
-    levels = scenario.interval.dropna().unique()
-    return f"vs {baselines[0] if len(baselines) == 1 else 'baseline'}" + (
-        f" ({', '.join(levels)})" if len(levels) else ""
-    )
+    return "ratio" + (f" [{', '.join(levels)}]" if len(levels) else "")

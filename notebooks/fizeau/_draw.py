@@ -50,6 +50,8 @@ def panels(
         raise ValueError(f"these are {len(charts)} panels, but ax holds one: omit ax, or select rows with query()")
     if len(charts) > MAX_PANELS:
         raise ValueError(f"these are {len(charts)} panels; the limit is {MAX_PANELS}: select rows with query()")
+    if plt.rcParams["figure.figsize"][0] < _MIN_WIDTH_FOR_SIDE_LEGEND:
+        columns = columns or 1
     columns = min(columns or (3 if len(charts) == 3 and share else 2), len(charts))
     axes = [ax] if ax is not None else _new_axes(charts, columns, share)
     figure = axes[0].figure
@@ -280,7 +282,10 @@ def _format(ax: Axes, chart: dict, peers: Sequence[dict]) -> None:
     is_horizontal, inches = bool(chart.get("horizontal")), _inches(ax)
     x_axis, y_axis = (ax.yaxis, ax.xaxis) if is_horizontal else (ax.xaxis, ax.yaxis)
     lines = [line for peer in peers for line in peer["lines"]]
-    _format_numbers(y_axis, chart["y"], [])
+    texts = [_category_names(chart, inches), _side_notes(chart, inches).values()] if is_horizontal else []
+    margin = sum(max((len(line) for text in each for line in text.split("\n")), default=0) for each in texts)
+    is_narrow = inches / _font_inches() - _CHARACTER_WIDTH * margin < (30 if is_horizontal else 45)
+    _format_numbers(y_axis, chart["y"], [], is_narrow and is_horizontal)
     if chart["y"]["scale"] == "linear" and "covered" not in chart["y"]:
         _include_zero(y_axis)
     if chart["x"]["scale"] == "names":
@@ -295,7 +300,7 @@ def _format(ax: Axes, chart: dict, peers: Sequence[dict]) -> None:
         x_axis.set(major_locator=locator, major_formatter=dates.ConciseDateFormatter(locator))
     else:
         measured = {mark[0] for line in lines if line["kind"] in ("measured", "errorbars") for mark in line["marks"]}
-        _format_numbers(x_axis, chart["x"], sorted(measured))
+        _format_numbers(x_axis, chart["x"], sorted(measured), is_narrow)
     height = ax.get_position().height * ax.figure.bbox.height / ax.figure.dpi
     if not is_horizontal:
         x_axis.set_label_text(_text.label(_wrap(_axis_label(chart["x"]), 0.8 * inches)))
@@ -304,7 +309,7 @@ def _format(ax: Axes, chart: dict, peers: Sequence[dict]) -> None:
     x_axis.grid(chart["x"]["scale"] != "names")
     ax.tick_params(grid_color="#dddddd", grid_linewidth=0.6)
     ax.set_axisbelow(True)
-    title = _wrap(chart["title"].removesuffix("."), (0.55 if is_horizontal else 0.7) * inches)
+    title = _wrap(chart["title"].removesuffix("."), (0.55 if is_horizontal else 0.75) * inches)
     ax.set_title(_text.label(title), loc="left", fontsize="medium")
 
 
@@ -336,7 +341,7 @@ def _format_percentiles(ax: Axes, inches: float) -> None:
     ax.set_xticks(list(ticks.values()), list(ticks))
 
 
-def _format_numbers(axis: Axis, description: dict, positions: Sequence[float]) -> None:
+def _format_numbers(axis: Axis, description: dict, positions: Sequence[float], is_narrow: bool) -> None:
     """Formats a numeric axis. It has a tick at each of a few positions if their labels fit."""
     is_log = description["scale"] == "log" and axis.get_data_interval()[1] > 0
     if is_log and axis.get_scale() != "log":
@@ -349,9 +354,8 @@ def _format_numbers(axis: Axis, description: dict, positions: Sequence[float]) -
     if is_log and high / low < 1.2:  # the ticks would have equal labels
         low, high = low / 1.1, high * 1.1
     _set_limits(axis, low, high)
-    is_narrow = axis.axis_name == "x" and _inches(axis.axes) < 45 * _font_inches()
     spread = np.log(positions) if is_log and len(positions) and positions[0] > 0 else np.array(positions)
-    if len(spread) > 1 and np.diff(spread).min() >= np.ptp(spread) / (4.5 if is_narrow else 8.5):
+    if len(spread) > 1 and np.diff(spread).min() >= np.ptp(spread) / (5.5 if is_narrow else 8.5):
         locator = ticker.FixedLocator(positions)
     elif not is_log or high / low < 4:
         locator = ticker.MaxNLocator(4 if is_narrow else 6, steps=[1, 2, 5, 10])
@@ -376,7 +380,9 @@ def _legend(axes: Sequence[Axes], columns: int, handles: dict, is_beside: bool, 
     arguments = (list(handles.values()), [_text.label(" " * label.startswith("_") + label) for label in labels])
     if is_beside:
         owner = axes[columns - 1]
-        legend = owner.legend(*arguments, loc="upper left", bbox_to_anchor=(1.01, 1), borderaxespad=0, frameon=False)
+        legend = owner.legend(
+            *arguments, loc="upper left", bbox_to_anchor=(1.01, 1), borderaxespad=0, frameon=False, handlelength=2.8
+        )
         if may_grow and len(axes) == columns:
             figure.set_figheight(max(figure.get_figheight(), (text_lines + 4) * _LINE_HEIGHT * font))
         elif may_grow:  # the legend may be taller than its row
@@ -385,8 +391,8 @@ def _legend(axes: Sequence[Axes], columns: int, handles: dict, is_beside: bool, 
             figure.get_layout_engine().set(rect=(0, 0, 0.98 - needed, 1))
         return
     longest = max(len(line) for label in labels for line in label.split("\n"))
-    count = max(1, min(len(labels), int(0.85 * width / ((longest * _CHARACTER_WIDTH + 3.2) * font))))
-    options = {"ncol": count, "frameon": False, "columnspacing": 1, "handlelength": 1.6, "handletextpad": 0.5}
+    count = max(1, min(len(labels), int(0.85 * width / ((longest * _CHARACTER_WIDTH + 4) * font))))
+    options = {"ncol": count, "frameon": False, "columnspacing": 1, "handlelength": 2.4, "handletextpad": 0.5}
     if may_grow:
         needed = (math.ceil(text_lines / count) + 0.6) * _LINE_HEIGHT * font
         figure.set_figheight(figure.get_figheight() + needed)

@@ -17,7 +17,7 @@ HAS_RESULT = (0, 1, 3)
 
 
 class FizeauError(RuntimeError):
-    """The launcher is missing, or has rejected its input. The message is its own, and says what to do."""
+    """The launcher is missing, or has rejected its input. The message is that of the launcher."""
 
 
 def home() -> Path:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Mapping, Sequence
 
 import pandas as pd
@@ -39,9 +40,11 @@ def describe(
         frame, x = frame.assign(_label=_row_labels(frame, factors, [hue, style, col])), "_label"
     is_numeric = pd.api.types.is_numeric_dtype(frame[x]) and frame[x].dtype != bool or units.get(x) == "date"
     if is_numeric:
-        frame = frame.dropna(subset=[x])
-        if frame.empty:
+        if frame[x].isna().all():
             raise ValueError(f"no row with this metric has a value for {x!r}")
+        if frame[x].isna().any():
+            warnings.warn(f"{frame[x].isna().sum()} rows have no value for {x!r}, and are not drawn", stacklevel=3)
+        frame = frame.dropna(subset=[x])
     _refuse_to_join(frame, factors, x, is_numeric, [hue, style, col])
     if errorbar == "auto":
         errorbar = "jmh" if frame.jmh_error.notna().all() else "ci" if frame.low.notna().any() else "range"
@@ -60,6 +63,7 @@ def describe(
         }
     }
     series = _series(frame, hue)
+    keys = _legend_keys(series) if hue and style and hue != style else []
     if is_numeric:
         is_date = units.get(x) == "date"
         frame = frame.assign(_x=dates.date2num(frame[x].to_numpy("datetime64[us]")) if is_date else frame[x])
@@ -87,7 +91,8 @@ def describe(
                     "marks": [_mark(record) for _, record in line.sort_values("_x").iterrows()],
                 }
                 for key, line in panel.groupby(["_hue", "_style"], sort=False)
-            ],
+            ]
+            + [{**key, "kind": kind, "marks": []} for key in keys],
         }
         for title, panel in frame.groupby("_col", sort=False)
     ]
@@ -114,6 +119,8 @@ def _refuse_to_join(
         source = "impair" if x in LINK_COLUMNS else "run" if x == "started_at" else x
         along = [*factors, *(LINK_COLUMNS if x in LINK_COLUMNS else [])]
         hidden += _varying(frame, [name for name in along if name not in (x, source, *hidden)], keys)
+    if "benchmark" in hidden:  # which explains why its parameters differ
+        hidden = ["suite" if frame.suite.nunique() > 1 else "benchmark"]
     if hidden:
         differences = " and ".join(f"{name} ({_values(frame[name])})" for name in hidden)
         raise ValueError(f"the rows also differ in {differences}: name it in hue, style or col, or use query()")
@@ -145,7 +152,7 @@ def _with_error_bars(frame: pd.DataFrame, errorbar: str | None) -> pd.DataFrame:
         "jmh": (frame.value - frame.jmh_error, frame.value + frame.jmh_error),
         None: (frame.value, frame.value),
     }[errorbar]
-    return frame.assign(_low=low, _high=high)
+    return frame.assign(_low=low.mask((low < 0) & (frame.value >= 0), 0), _high=high)
 
 
 def _scale(values: pd.Series, is_log: bool | None) -> str:
@@ -173,6 +180,15 @@ def _series(frame: pd.DataFrame, hue: str | None) -> dict:
         }
         for name, style in dict.fromkeys(zip(frame._hue, frame._style))
     }
+
+
+def _legend_keys(series: dict) -> list[dict]:
+    """Replaces the names of all combinations by one entry per hue and one per style, as seaborn does."""
+    hues = {hue: {"name": hue, "colour": look["colour"], "style": 0, "marker": 0} for (hue, _), look in series.items()}
+    styles = {style: {**look, "name": style, "colour": "#444444"} for (_, style), look in series.items()}
+    for look in series.values():
+        look["name"] = ""
+    return [*hues.values(), *styles.values()]
 
 
 def _shared_title(frame: pd.DataFrame) -> str:

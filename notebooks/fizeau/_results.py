@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import glob
 import io
 import json
 import os
@@ -47,8 +48,8 @@ _TEXT_COLUMNS = """run side label jdk commit location name title scenario suite 
 def load(*runs: Run | Iterable[Run], **sides: Run | Iterable[Run]) -> Results:
     """Reads runs of Fizeau and JSON files of JMH.
 
-    A run is a run folder, a ZIP archive of one, a JMH file, a directory of these, the name or label of a run in
-    ``results/runs``, or ``"latest"``, which is the default.
+    A run is a run folder, a ZIP archive of one, a JMH file, a directory of these, a glob pattern, the name or label of a
+    run in ``results/runs``, or ``"latest"``, which is the default.
 
     Args:
         *runs: runs, or lists of them. They are named by their label, or by what differs, such as the CPU or the JDK.
@@ -70,7 +71,15 @@ def load(*runs: Run | Iterable[Run], **sides: Run | Iterable[Run]) -> Results:
 
 
 def _listed(runs: Run | Iterable[Run]) -> list[str | os.PathLike]:
-    return [os.path.expanduser(run) for run in ([runs] if isinstance(runs, (str, os.PathLike)) else runs)]
+    paths = map(os.path.expanduser, [runs] if isinstance(runs, (str, os.PathLike)) else runs)
+    return [match for path in paths for match in ([] if os.path.exists(path) else sorted(glob.glob(path))) or [path]]
+
+
+def _warn(errors: str, stacklevel: int) -> None:
+    """Passes on what the launcher has skipped. Its lines of progress have no prefix."""
+    for line in errors.splitlines():
+        if line.startswith("fizeau: "):
+            warnings.warn(line, stacklevel=stacklevel)
 
 
 def _read_csv(source: object, **types: type) -> pd.DataFrame:
@@ -89,9 +98,7 @@ class _Export:
         count = len(self.table("runs")) if (self.directory / "runs.csv").exists() else 0
         if process.returncode != 0 and count < len(arguments):
             raise _launcher.FizeauError(process.stderr.replace(f"{self.directory}: ", "").strip())
-        for line in process.stderr.splitlines():
-            if line.startswith("fizeau: "):
-                warnings.warn(line, stacklevel=3)
+        _warn(process.stderr, stacklevel=4)
         self.runs = self.table("runs").assign(started_at=_times, ended_at=lambda runs: _times(runs, "ended_at"))
         self.units = {"started_at": "date", "link_delay_ns": "ns", "link_loss_percent": "%", "link_bits_per_s": "bit/s"}
         parameters = self._parameters()
@@ -132,6 +139,12 @@ class _Export:
         return pd.concat([frame, pd.DataFrame(columns, index=frame.index)], axis="columns")
 
 
+@functools.cache
+def _declared(params: str) -> frozenset:
+    """Returns a row's parameters without JMH's mode, which a comparison adds if another run has a different one."""
+    return frozenset((key, value) for key, value in json.loads(params).items() if key != "jmh.mode")
+
+
 def _times(runs: pd.DataFrame, column: str = "started_at") -> pd.Series:
     return pd.to_datetime(runs[column].map(pd.Timestamp), utc=True)
 
@@ -154,7 +167,8 @@ class Results:
 
         - ``run``, ``side``, ``suite``, ``benchmark``, and ``name``, the row's name in the tables.
         - A column per parameter, such as ``transport``, ``messageBytes`` or ``rate``. It is numeric if all its values
-          are, with durations in nanoseconds. A parameter with the name of another column gets the prefix ``param_``.
+          are, with durations in nanoseconds; ``1m`` is a million. A parameter with the name of another column gets
+          the prefix ``param_``.
         - ``metric``, ``value`` and ``unit``. ``low`` and ``high`` are the 95% confidence interval over the forks, which
           holds only within that run; ``min`` and ``max`` are their range.
         - ``valid`` is false if the row failed a check, and ``reasons`` says which. ``uncertain`` marks a percentile
@@ -247,18 +261,18 @@ class Results:
         logy: bool | None = None,
         ax: Axes | None = None,
     ) -> Axes | np.ndarray:
-        """Draws a metric of all rows that have it. A cross marks an invalid row, and a hollow point an uncertain value.
+        """Draws a metric by other columns. A cross marks an invalid row, and a hollow point an uncertain value.
 
         Args:
-            y: a metric, such as ``p99`` or ``throughput``. The default is the lead metric, if the rows share one.
+            y: a metric, such as ``p99`` or ``throughput``. The default is the rows' primary metric.
             x: a column of ``df``. A numeric one gives lines, and any other a dot per category. The default is a dot
                 per row.
             hue: the column whose values get different colours.
             style: the column whose values get different dashes and markers.
             col: the column whose values get different panels.
-            col_wrap: the number of panels per line.
+            col_wrap: the number of columns of panels.
             errorbar: ``ci`` for the 95% confidence interval within a run, ``range`` for the forks' min and max, ``jmh``
-                for JMH's error, or None. The default is JMH's error for JMH files, and otherwise ``ci``.
+                for JMH's error, or None. The default is JMH's error if every row has one, and otherwise ``ci``.
             logx: whether the axis of ``x`` is logarithmic; by default if it spans a factor of ten.
             logy: the same for the metric.
             ax: the axes to draw on, instead of a new figure.
@@ -273,6 +287,8 @@ class Results:
         for column in (x, hue, style, col):
             if column is not None and column not in self._rows:
                 raise ValueError(_text.unknown("column", column, self._rows))
+        if x is None and "run" not in (style, col) and self._rows.run.nunique() > 1:
+            hue = hue or "run"
         charts = _plot.describe(
             self._records_of(y),
             ["run", "benchmark", "mode", *self._export.parameters],
@@ -292,8 +308,10 @@ class Results:
         if metric is None:
             leads = self._rows.lead_metric.unique()
             if len(leads) > 1:
-                raise ValueError(f"the rows have different lead metrics: name one of {', '.join(leads)}")
+                raise ValueError(f"the rows have different primary metrics: name one of {', '.join(leads)}")
             metric = leads[0]
+        if metric not in set(frame.metric) and frame.metric[frame.label == metric].nunique() == 1:
+            metric = frame.metric[frame.label == metric].iloc[0]
         if metric not in set(frame.metric):
             raise ValueError(_text.unknown("metric", metric, frame.metric))
         frame = frame[frame.metric == metric]
@@ -304,11 +322,11 @@ class Results:
     def percentiles(self, *, col_wrap: int | None = None, ax: Axes | None = None) -> Axes | np.ndarray:
         """Draws the whole latency distributions: the report's percentile charts, with a panel per scenario.
 
-        Each curve is the merged histogram of a row, reaches the maximum, and is dotted where it is uncertain. The
-        curves of several runs share a panel.
+        Each curve is the merged histogram of a row, reaches the maximum, and is dotted where it is uncertain. The band
+        is the range of its forks. The curves of several runs share a panel.
 
         Args:
-            col_wrap: the number of panels per line.
+            col_wrap: the number of columns of panels.
             ax: the axes to draw on, if there is one scenario.
 
         Returns:
@@ -321,11 +339,23 @@ class Results:
         for chart in (chart for chart in self.charts.values() if chart.name == "percentiles"):
             lines = merged.setdefault(chart.title, {**chart.description, "title": chart.title, "lines": []})["lines"]
             lines += [{**line, "run": chart.run} for line in chart.description["lines"]]
+        for chart in merged.values() if len(runs) > 1 else []:
+            self._name_differences(chart["lines"])
         if not merged:
             raise ValueError("no row has a histogram; that needs a suite with latencies, or JMH's mode sample")
         if len(runs) > 1:
             _plot.tell_runs_apart([line for chart in merged.values() for line in chart["lines"]], runs)
         return _draw.panels(list(merged.values()), ax, col_wrap)
+
+    def _name_differences(self, lines: list[dict]) -> None:
+        """Adds to each name the parameters that differ between runs, which a title omits if its run has one value."""
+        rows = self._rows.set_index(_KEY)[self._export.parameters]
+        for name in {line["name"] for line in lines}:
+            namesakes = [line for line in lines if line["name"] == name]
+            values = rows.loc[[(line["run"], line["row"]) for line in namesakes]]
+            differing = values.loc[:, values.nunique() > 1]
+            for line, (_, own) in zip(namesakes, differing.astype(object).iterrows()):
+                line["name"] = " ".join([name, *(f"{key}={value}" for key, value in own.dropna().items())])
 
     def compare(
         self,
@@ -348,24 +378,32 @@ class Results:
             force: whether to compare the values of sides whose machines, topologies or parameter values differ.
 
         Raises:
-            FizeauError: if the baseline or a metric is unknown. The message lists the known ones.
+            FizeauError: if the baseline or a metric is unknown. The message lists the known ones. Rows that cannot be
+                compared cause a warning.
         """
-        is_side = baseline in set(self.runs.side) and baseline not in set(self._rows.name)
+        is_side = baseline in set(self._export.runs.side) and baseline not in set(self._rows.name)
         options = [f"--metric={each}" for each in ([metric] if isinstance(metric, str) else metric)]
         options += [f"--baseline={baseline}"] if baseline and not is_side else []
         options += [f"--threshold={threshold}"] if threshold else []
-        options += ["--force"] if force and len(self.runs) > 1 else []
+        options += ["--force"] if force and len(self._export.runs) > 1 else []
         first_side = baseline if is_side else None
         process = _launcher.call("compare", "--format=csv", *options, "--", *self._arguments(first_side))
         if not process.stdout:
             raise _launcher.FizeauError(process.stderr.strip())
+        _warn(process.stderr, stacklevel=3)
         records = _read_csv(io.StringIO(process.stdout), row=str)
         if not self._is_selection:
             return Comparison(records, lambda: self._printed(options, first_side))
-        selected = self._export.identities.merge(self._rows[[*_KEY, "side"]])
-        keys = {(name, row.benchmark_full, row.params) for row in selected.itertuples() for name in (row.run, row.side)}
+        selected = self._export.identities.merge(self.df[[*_KEY, "side", "metric"]])
+        keys = {
+            (owner, record.benchmark_full, _declared(record.params), record.metric)
+            for record in selected.itertuples()
+            for owner in (record.run, record.side)
+        }
         owners = records.run.where(records.kind == "within", records.side)
-        is_selected = [key in keys for key in zip(owners, records.benchmark_full, records.params)]
+        is_selected = [
+            key in keys for key in zip(owners, records.benchmark_full, map(_declared, records.params), records.metric)
+        ]
         return Comparison(records[is_selected].reset_index(drop=True), None)
 
     @property
@@ -374,7 +412,7 @@ class Results:
 
     def _arguments(self, first_side: str | None = None) -> list[str]:
         """Names the runs by their locations, because ``latest`` may be another run by now."""
-        runs = sorted(self.runs.itertuples(), key=lambda run: run.side != first_side)
+        runs = sorted(self._export.runs.itertuples(), key=lambda run: run.side != first_side)
         return [f"{run.side}={os.path.relpath(run.location)}" for run in runs]
 
     @functools.cached_property

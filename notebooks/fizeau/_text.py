@@ -38,7 +38,8 @@ def unknown(kind: str, name: object, known: Iterable[object]) -> str:
 
 def number(value: float, unit: str) -> str:
     """Formats a tick of an axis whose unit is that of a chart description, such as ``time``. It is never rounded."""
-    value = float(f"{value:.12g}")  # a locator's arithmetic is inexact
+    if value % 1:
+        value = float(f"{value:.12g}")  # a locator's arithmetic is inexact
     if unit == "percent":
         return f"{value:.12g}%"
     if value == 0:
@@ -51,7 +52,7 @@ def number(value: float, unit: str) -> str:
     # The largest unit that needs at most one decimal, so that 1024 stays as it is.
     fitting = (each for each in units if abs(value) >= each[0] and round(value / each[0], 1) == value / each[0])
     factor, suffix = next(fitting, units[-1])
-    return f"{value / factor:.12g}{suffix}" + ("/s" if unit == "count" else "")
+    return f"{value / factor:.16g}{suffix}" + ("/s" if unit == "count" else "")
 
 
 def latex(text: object) -> str:

@@ -19,6 +19,7 @@ REFERENCE = fizeau.reference("overview").parent
 STORED = {
     **{path.stem: path for folder in (REFERENCE, HERE / "runs") for path in sorted(folder.glob("*.zip"))},
     **{f"test-{path.stem}": path for path in sorted((REFERENCE.parent / "src/test/runs").glob("*.zip"))},
+    "grpc": EXAMPLES / "grpc.zip",
     "jmh": EXAMPLES / "jdk17/jmh.json",
     "jmh-sample": REFERENCE.parent / "src/test/resources/jmh-1.37.json",
 }

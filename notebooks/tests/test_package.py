@@ -110,6 +110,52 @@ class LoadTest(FigureTest):
                 call()
 
 
+class SelectionTest(FigureTest):
+    def files(self, *changes):
+        directory = temporary_directory(self)
+        return [jmh_file(directory / f"{index}.json", change) for index, change in enumerate(changes)]
+
+    def test_a_selection_changes_no_interval_and_no_baseline(self):
+        def scaled(factor):
+            def change(result):
+                forks = result["primaryMetric"]["rawData"]
+                result["primaryMetric"]["rawData"] = [[factor * value for value in fork] for fork in forks]
+
+            return change
+
+        files = self.files(*map(scaled, (1, 1.01, 1.1, 1.12, 2, 2.1)))
+        results = fizeau.load(a=files[:2], b=files[2:4], c=files[4:])
+        columns = ["baseline", "ratio_low", "verdict"]
+
+        whole = results.compare().df.query("kind == 'between' and side == 'b'")
+        selected = results.query("side == 'b'").compare().df.query("kind == 'between'")
+
+        self.assertTrue(whole.query("lead").ratio_low.notna().all())
+        self.assertEqual(selected[columns].to_csv(index=False), whole[columns].to_csv(index=False))
+
+    def test_rows_that_are_not_compared_cause_a_warning(self):
+        results = fizeau.load(self.files(*(lambda result, n=n: result["params"].update(n=n) for n in "12")))
+
+        with self.assertWarnsRegex(UserWarning, "not compared"):
+            results.compare()
+
+    def test_one_thread_is_a_value_like_any_other(self):
+        results = fizeau.load(
+            self.files(lambda result: result.update(threads=int(result["params"].pop("bytes")) // 64))
+        )
+
+        self.assertEqual({x for x, _ in points(results.plot(x="jmh.threads", hue="algorithm"))}, {1, 16, 256})
+
+    def test_curves_of_different_workloads_say_so(self):
+        directory, original = temporary_directory(self), json.loads(STORED["jmh-sample"].read_text())
+        for size in ("10", "20"):
+            (directory / f"{size}.json").write_text(json.dumps([{**original[1], "params": {"size": size}}]))
+
+        labels = " ".join(legend_labels(fizeau.load(directory).percentiles()))
+
+        self.assertRegex(labels, r"(?s)size=10.*size=20")
+
+
 class PlotTest(FigureTest):
     def test_rows_that_differ_in_an_unnamed_parameter_are_not_joined(self):
         with self.assertRaisesRegex(ValueError, "differ in algorithm"):
@@ -144,6 +190,14 @@ class PlotTest(FigureTest):
     def test_a_tick_at_a_measured_value_is_exact(self):
         for ax in (stored("jmh").charts["score"].draw(), stored("jmh").plot(x="bytes", hue="algorithm")):
             self.assertEqual([tick.get_text() for tick in ax.get_xticklabels()], ["64", "1024", "16384"])
+
+    def test_a_timeline_shows_the_gc_pauses_of_its_fork(self):
+        rows = stored("grpc").query("transport == 'grpc'")
+        ax = rows.charts["timeline"].draw()
+
+        longest_ns = rows.table("pauses").query("kind.str.contains('GC')", engine="python").duration_ns.max()
+        self.assertTrue(any("GC pause" in label for label in legend_labels(ax)))
+        self.assertTrue(any(abs(y / longest_ns - 1) < 1e-4 for _, y in points(ax)))
 
     def test_a_chart_draws_on_the_axes_of_the_caller(self):
         _, (left, right) = plt.subplots(1, 2, figsize=(12, 4))
@@ -209,8 +263,9 @@ class TextTest(FigureTest):
         process = subprocess.run(["pdflatex", "-interaction=nonstopmode", "paper"], cwd=directory, capture_output=True)
 
         self.assertEqual(process.returncode, 0, process.stdout[-2000:])
-        self.assertIn(r"tcp-blocking & 39.4 us & 2.2x slower (2.2-2.3) \\", tables[0])
-        self.assertIn(r"vs tcp-nio (95\% CI)", tables[0])
+        self.assertIn(r"tcp-blocking & 39.4 \textmu{}s & 2.22 [2.16, 2.28] \\", tables[0])
+        self.assertIn(r"ratio {[}95\% CI]", tables[0])
+        self.assertIn(r"tcp-nio & 17.7 \textmu{}s & 14.9 \textmu{}s & 0.8", tables[-2])
         self.assertNotIn(r"\input", tables[-1])
 
     def test_the_ratio_of_two_single_runs_has_no_interval(self):

@@ -1,5 +1,6 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
@@ -57,6 +58,21 @@ final class RowMatcher {
                         .forEach(name -> conditions
                                 .computeIfAbsent(key.benchmark(), benchmark -> new TreeSet<>())
                                 .add(name)));
+        // An average time and a single shot have one metric, but are not comparable.
+        final Map<List<Object>, String> modes = new HashMap<>();
+        runs.stream()
+                .flatMap(run -> run.rows().stream())
+                .filter(row -> row.suite().isEmpty() && !row.successfulForks().isEmpty())
+                .forEach(row -> {
+                    final String benchmark = row.key().benchmark();
+                    final String metric = RowMetrics.primaryMetrics(row).get(0).id();
+                    if (!modes.computeIfAbsent(List.of(benchmark, metric), key -> row.mode())
+                            .equals(row.mode())) {
+                        conditions
+                                .computeIfAbsent(benchmark, key -> new TreeSet<>())
+                                .add(JmhResult.MODE);
+                    }
+                });
         return conditions;
     }
 

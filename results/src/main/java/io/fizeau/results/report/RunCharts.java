@@ -18,7 +18,12 @@ public final class RunCharts {
     private final List<ChartSection> details = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
+    /** Describes the charts of a page, which omits most rates of a sweep. */
     RunCharts(final RunEvaluation evaluation, final Palette palette) {
+        this(evaluation, palette, plottedRows(evaluation.run()));
+    }
+
+    private RunCharts(final RunEvaluation evaluation, final Palette palette, final List<Row> rows) {
         final Run run = evaluation.run();
         summary.add(ScoreCharts.of(evaluation, palette));
         if (run.hasManifest() && run.manifest().sweep().isEmpty()) {
@@ -27,7 +32,6 @@ public final class RunCharts {
         }
         summary.add(ChartSection.of("load", "Load", LoadCharts.of(evaluation, palette)));
 
-        final List<Row> rows = plottedRows(run);
         final CurveCharts curves = new CurveCharts();
         details.add(ChartSection.of("percentiles", "Percentiles", curves.charts(evaluation, rows, palette)));
         details.add(TimelineSection.of(evaluation, rows, palette, problems));
@@ -37,11 +41,12 @@ public final class RunCharts {
     }
 
     /**
-     * Returns every chart of a run's report in the order of the page, including the timelines that the page omits. The run may be
+     * Returns every chart of a run's report in the order of the page, including those of the rows that the page omits. The run may be
      * incomplete. A file that cannot be read has no chart.
      */
     public static List<Chart> of(final RunEvaluation evaluation) {
-        final RunCharts charts = new RunCharts(evaluation, new Palette(List.of(evaluation)));
+        final RunCharts charts = new RunCharts(
+                evaluation, new Palette(List.of(evaluation)), evaluation.run().rows());
         return Stream.concat(charts.summary.stream(), charts.details.stream())
                 .flatMap(section -> section.groups().stream())
                 .flatMap(group -> group.charts().stream())

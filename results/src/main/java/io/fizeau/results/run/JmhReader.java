@@ -131,9 +131,11 @@ public final class JmhReader {
                 Map.copyOf(iterationSettings));
     }
 
-    /** Keeps only the -X options, because system properties may name temporary files that differ between forks. */
+    /** Keeps the -X options and the system properties, except for paths, which may name a temporary file of one fork. */
     private static String conditionOf(final List<String> jvmArgs) {
-        return jvmArgs.stream().filter(option -> option.startsWith("-X")).collect(Collectors.joining(" "));
+        return jvmArgs.stream()
+                .filter(option -> option.startsWith("-X") || option.matches("-D[^/\\\\]*"))
+                .collect(Collectors.joining(" "));
     }
 
     private void readJvmOptions(final JsonParser json, final List<String> options) throws IOException {

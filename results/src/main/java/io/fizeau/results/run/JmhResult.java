@@ -18,7 +18,7 @@ import java.util.Set;
  * @param primary the primary result.
  * @param secondary the results of profilers and counters, by label.
  * @param conditions other properties in which entries of one benchmark may differ, by row parameter name:
- *     {@code jmh.mode}, {@code jmh.jdk}, {@code jmh.vm} and {@code jmh.jvmArgs} (only -X options).
+ *     {@code jmh.mode}, {@code jmh.jdk}, {@code jmh.vm} and {@code jmh.jvmArgs} (-X options, and properties without a path).
  * @param iterationSettings the counts and durations of the iterations, by JMH's field name, such as {@code warmupTime}.
  */
 public record JmhResult(
@@ -36,7 +36,9 @@ public record JmhResult(
     /** The row parameter with the thread count of a file without a manifest; absent for one thread. */
     public static final String THREADS = "jmh.threads";
 
-    static final String MODE = "jmh.mode";
+    /** The row parameter with the mode, where rows differ in it. */
+    public static final String MODE = "jmh.mode";
+
     static final String JDK = "jmh.jdk";
     static final String VM = "jmh.vm";
     static final String JVM_ARGS = "jmh.jvmArgs";

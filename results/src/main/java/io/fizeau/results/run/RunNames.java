@@ -54,7 +54,8 @@ public final class RunNames {
         for (int i = 0; i < runs.size(); i++) {
             final String side = runs.get(i).name();
             if (side.isEmpty()) {
-                final String derived = derivedNames.getOrDefault(i, "");
+                // The name must be valid in NAME=RUN.
+                final String derived = derivedNames.getOrDefault(i, "").replace('=', ':');
                 final String name = usedNames.add(derived) ? derived : numbered(derived, 2, usedNames);
                 names.add(new RunName(name, name));
             } else {

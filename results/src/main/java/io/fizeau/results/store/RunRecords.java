@@ -21,6 +21,8 @@ import io.fizeau.results.report.Palette;
 import io.fizeau.results.report.RunCharts;
 import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Manifest;
@@ -35,6 +37,7 @@ import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.stats.Interval;
 import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.suite.EventTimeline;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.validity.Finding;
 import io.fizeau.results.validity.Validity;
@@ -203,11 +206,17 @@ final class RunRecords {
                 textOrNull(row.jvm().map(JvmDescription::version).orElse("")),
                 options(row.jvm()),
                 options(row.serverJvm()));
-        key.params().forEach((name, text) -> addParameter(rowIndex, name, text));
+        key.params().forEach((name, text) -> addParameter(rowIndex, columnName(key, name), text));
+        if (!run.hasManifest() && row.suite().isEmpty() && !key.params().containsKey(JmhResult.THREADS)) {
+            addParameter(rowIndex, JmhResult.THREADS, "1");
+        }
         evaluation.comparisons(member).forEach(comparison -> addComparison(rowIndex, scenario, comparison));
         validity.findings().forEach(finding -> addFinding(rowIndex, row, finding));
         for (final RowMetric rowMetric : RowMetrics.of(row)) {
-            addMetric(rowIndex, row, evaluation.value(member, rowMetric.metric()), validity.isValid());
+            // The bins of an event's timeline are a chart, and would outnumber all other metrics.
+            if (EventTimeline.offsetNs(rowMetric.id()).isEmpty()) {
+                addMetric(rowIndex, row, evaluation.value(member, rowMetric.metric()), validity.isValid());
+            }
             for (final ForkResult fork : row.successfulForks()) {
                 addFork(rowIndex, row, fork, rowMetric, validity.isValid());
             }
@@ -225,6 +234,12 @@ final class RunRecords {
 
     private static @Nullable String options(final Optional<JvmDescription> jvm) {
         return textOrNull(String.join(" ", jvm.map(JvmDescription::options).orElse(List.of())));
+    }
+
+    /** A jar's own parameter has its declared name, as in a JMH file, unless the harness uses that name. */
+    private static String columnName(final RowKey key, final String parameter) {
+        final String declared = JarRows.declaredName(parameter);
+        return key.params().containsKey(declared) ? parameter : declared;
     }
 
     private void addParameter(final long rowIndex, final String name, final String text) {

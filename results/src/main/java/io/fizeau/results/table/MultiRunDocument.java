@@ -44,7 +44,7 @@ final class MultiRunDocument {
     private static final int MAX_NAME_WIDTH = 44;
 
     private static final String SINGLE_RUN_NOTE =
-            "One run per side allows no verdict, because runs of one program differ"
+            "A side of one run allows no verdict, because runs of one program differ"
                     + " too: name several (old=A old=B new=C new=D), or use run --against.";
 
     private final MultiRunTable table;

@@ -142,7 +142,6 @@ final class SideBySideTables {
                             : "vs " + baselines.get(0)));
         }
         final Grid grid = new Grid(gridColumns.toArray(GridColumn[]::new));
-        grid.limitFirstColumn(MAX_NAME_WIDTH);
         for (final Section section : table.sections()) {
             addHeading(grid, table, section);
             for (final Line line : section.lines()) {
@@ -152,6 +151,9 @@ final class SideBySideTables {
                     addInline(grid, line, columnsWithRatio, !baselines.isEmpty());
                 }
             }
+        }
+        if (grid.width() > Document.NARROW_WIDTH) {
+            grid.limitFirstColumn(MAX_NAME_WIDTH);
         }
         return grid;
     }

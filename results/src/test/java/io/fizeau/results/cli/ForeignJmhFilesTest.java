@@ -2,12 +2,14 @@ package io.fizeau.results.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,6 +165,23 @@ class ForeignJmhFilesTest {
         execute("compare", base, candidate, "--format", "csv");
         assertThat(out.toString())
                 .contains("\nbetween,fix/jmh-result.json,fix/jmh-result.json,,,B.one,main/jmh-result.json,");
+    }
+
+    @Test
+    void shouldNotCompareAnAverageTimeWithASingleShot() throws IOException {
+        final Path average = file("average.json", entry("p.B.one", "", FORKS));
+        final Path single = file("single.json", entry("p.B.one", "\"mode\": \"ss\",", FORKS));
+        execute("compare", average, single, "--format", "csv");
+        assertThat(out.toString()).doesNotContain("RUN_CONFOUNDED");
+        assertThat(err.toString()).contains("jmh.mode=", "not compared");
+    }
+
+    @Test
+    void shouldPoolOnlyEntriesWhosePropertiesDifferInAPath() throws IOException {
+        final String[] entries = Stream.of("-Dimpl=a", "-Dimpl=b", "-Dtmp=/a", "-Dtmp=/b")
+                .map(option -> entry("p.B.one", "\"jvmArgs\": [\"" + option + "\"],", FORKS))
+                .toArray(String[]::new);
+        assertThat(RunReader.read(file("all.json", entries)).rows()).hasSize(3);
     }
 
     @Test
