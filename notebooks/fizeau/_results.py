@@ -48,8 +48,8 @@ _TEXT_COLUMNS = """run side label jdk commit location name title scenario suite 
 def load(*runs: Run | Iterable[Run], **sides: Run | Iterable[Run]) -> Results:
     """Reads runs of Fizeau and JSON files of JMH.
 
-    A run is a run folder, a ZIP archive of one, a JMH file, a directory of these, a glob pattern, the name or label of a
-    run in ``results/runs``, or ``"latest"``, which is the default.
+    A run is a run folder, a ZIP archive of one, a JMH file, a directory of these, a glob pattern, the name or label of
+    a run in ``results/runs``, or ``"latest"``, which is the default.
 
     Args:
         *runs: runs, or lists of them. They are named by their label, or by what differs, such as the CPU or the JDK.
