@@ -60,7 +60,7 @@ class Comparison:
         if is_between:
             records = records.dropna(subset=["value", "baseline_value"]).assign(run=records.side)
         runs = list(records.run.unique())
-        has_ratios = records.ratio.notna().any() or records.outcome.notna().any()
+        has_ratios = bool(records.outcome.notna().any())
         formats = "l" + "r" * is_between + ("rl" if has_ratios else "r") * len(runs)
         lines = [rf"\begin{{tabular}}{{{formats}}}", r"\toprule"]
         if is_between or len(runs) > 1:
