@@ -30,6 +30,8 @@ public final class RowMetrics {
         results(row).forEach(result -> labels.addAll(result.secondary().keySet()));
         JarMetrics.of(row).forEach(metric -> labels.remove(metric.label()));
         labels.forEach(label -> findDeclaration(row, label).ifPresent(metric -> metrics.putIfAbsent(label, metric)));
+        // A column can be derived from a histogram, and then has no secondary result of its own.
+        row.suite().ifPresent(suite -> suite.metrics().forEach(metric -> metrics.putIfAbsent(metric.id(), metric)));
         return filterWithValues(row, metrics.values().stream()).toList();
     }
 
