@@ -99,7 +99,8 @@ class ForeignJmhFilesTest {
             strings = {
                 "'jdkVersion': '8' | 'jdkVersion': '21' | jmh.jdk=8 | jmh.jdk=21",
                 "'vmName': 'HotSpot' | 'vmName': 'OpenJ9' | jmh.vm=HotSpot | jmh.vm=OpenJ9",
-                "'jvmArgs': ['-Da=1', '-XX:+UseZGC'] | 'jvmArgs': ['-XX:+UseG1GC'] | jmh.jvmArgs=-XX:+UseZGC | jmh.jvmArgs=-XX:+UseG1GC"
+                "'jvmArgs': ['-Da=1'] | 'jvmArgs': ['-Da=2'] | jmh.jvmArgs=-Da=1 | jmh.jvmArgs=-Da=2",
+                "'jvmArgs': ['-Da=/1', '-XX:+UseZGC'] | 'jvmArgs': ['-XX:+UseG1GC'] | jmh.jvmArgs=-XX:+UseZGC | jmh.jvmArgs=-XX:+UseG1GC"
             })
     void shouldNotPoolForksOfDifferentJvms(final String example) throws IOException {
         final String[] parts = example.replace('\'', '"').split(" \\| ", -1);
@@ -110,7 +111,7 @@ class ForeignJmhFilesTest {
     }
 
     @Test
-    void shouldPoolForksThatDifferInSystemPropertiesOnly() throws IOException {
+    void shouldPoolForksThatDifferInPathsOnly() throws IOException {
         execute(
                 "show",
                 file(

@@ -142,7 +142,7 @@ class SeveralRunsTest {
                 .isNotEmpty()
                 .allSatisfy(record -> assertThat(Stream.of("side", "run", "baseline")
                                 .map(name -> record.path(name).asText()))
-                        .containsExactly("epyc", "epyc 1; epyc 2", "size=32"));
+                        .containsExactly("epyc", "epyc 1; epyc 2", "size:32"));
         assertThat(execute("compare", odd, "epyc=").errors())
                 .singleElement()
                 .asString()
