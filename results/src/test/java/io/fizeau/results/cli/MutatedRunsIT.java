@@ -103,7 +103,7 @@ class MutatedRunsIT {
                         .errors())
                 .noneMatch(error -> error.contains("cannot be processed"));
 
-        assertThat(temp.resolve("runs.csv")).content().contains("\ngood,");
+        assertThat(temp.resolve("runs.csv")).content().contains("," + good + ",");
     }
 
     private static void mutate(RunContent content, Random random) throws IOException {
