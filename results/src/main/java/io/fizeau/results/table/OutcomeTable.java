@@ -53,6 +53,9 @@ final class OutcomeTable {
     }
 
     DocumentTable table(final int width) {
+        if (WaitColumn.isNeeded(members)) {
+            columns.put(WaitColumn.HEADING, WaitColumn::text);
+        }
         for (final SuiteColumn column : SuiteTable.columns(evaluation, scenarios, false)) {
             if (column.equals(SuiteColumn.CPU)) {
                 final CpuColumn cpu = new CpuColumn(evaluation, members);

@@ -12,7 +12,6 @@ import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricReaders;
 import io.fizeau.results.metric.MetricValue;
-import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
@@ -52,8 +51,8 @@ final class SuiteTable {
     Grid grid(final Footnotes footnotes) {
         gridColumns.add(GridColumn.left(suite.title().isEmpty() ? "benchmark" : suite.title()));
         cellFormatters.add(ScenarioMember::name);
-        if (members.stream().map(this::waitStrategy).distinct().count() > 1) {
-            addColumn(GridColumn.left("wait"), this::waitStrategy);
+        if (WaitColumn.isNeeded(members)) {
+            addColumn(WaitColumn.HEADING, WaitColumn::text);
         }
         columns(evaluation, scenarios, true).forEach(this::addMetrics);
         if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
@@ -222,14 +221,6 @@ final class SuiteTable {
                         default -> "";
                     };
                 })
-                .orElse("");
-    }
-
-    private String waitStrategy(final ScenarioMember member) {
-        return evaluation
-                .run()
-                .transport(member.key())
-                .map(ManifestTransport::waitStrategy)
                 .orElse("");
     }
 

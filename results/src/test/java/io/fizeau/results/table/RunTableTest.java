@@ -215,8 +215,8 @@ class RunTableTest {
     @Test
     void shouldWriteMarkdownTables() {
         final String text = render(fourTransports(6), OutputFormat.MARKDOWN);
-        assertThat(text).contains("| Round trip | wait | p50 | range |").contains("| :-- | :-- | --: |");
-        assertThat(text).containsPattern("\\| tcp-nio \\| spinning \\| 8\\.\\d\\d us \\|");
+        assertThat(text).contains("| Round trip | p50 | range |").contains("| :-- | --: | :-- |");
+        assertThat(text).containsPattern("\\| tcp-nio \\| 8\\.\\d\\d us \\|");
     }
 
     /** Returns a run of four transports whose medians vary slightly between rounds. */
