@@ -112,8 +112,7 @@ final class NewCommand implements Callable<Integer> {
         out.println();
         out.println("  cd " + project);
         out.println("  ./mvnw package");
-        out.println("  " + launcher + " run --plugin . --transports "
-                + (kind == ProjectKind.LAYER ? "tcp-nio,tcp-nio+" + validatedName : "tcp-nio," + validatedName));
+        out.println("  " + launcher + " run --plugin .");
         return ExitStatus.OK;
     }
 

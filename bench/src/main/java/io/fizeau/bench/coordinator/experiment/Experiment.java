@@ -228,7 +228,8 @@ public final class Experiment {
         return preset.name().equals(Presets.QUICK) ? preset : preset.withDefaults(Presets.read(Presets.QUICK));
     }
 
-    private boolean selectsAnything() {
+    /** Returns whether this experiment selects what to measure, or where. */
+    public boolean selectsAnything() {
         return kind != ExperimentKind.SUITES
                 || !Stream.of(SUITES, TRANSPORTS, SIZES, RATES, IMPAIR, REPLAY, PAYLOAD, AGAINST, PLUGIN, SERVER)
                         .allMatch(this::isDefault)

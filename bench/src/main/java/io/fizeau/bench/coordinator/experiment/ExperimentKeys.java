@@ -355,7 +355,7 @@ public final class ExperimentKeys {
             "PRESET",
             "the defaults for rounds, times, suites and transports: one of " + String.join(", ", Presets.BUILT_IN)
                     + " (the files"
-                    + " in config/presets), or a file; default: overview if nothing is selected, otherwise quick");
+                    + " in config/presets), or a file; default: overview if nothing or a plug-in is selected, otherwise quick");
     public static final ExperimentKey<Integer> ROUNDS = register(
             "rounds",
             FOR_RUN,

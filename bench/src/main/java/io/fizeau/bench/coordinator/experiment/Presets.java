@@ -20,7 +20,7 @@ import org.yaml.snakeyaml.nodes.Node;
  * config/presets}, which the build copies into the jar. Thread-safe.
  */
 public final class Presets {
-    /** The preset of a run that selects nothing. */
+    /** The preset of a run that selects nothing, or only a plug-in and transports. */
     public static final String OVERVIEW = "overview";
 
     /** The preset of all other runs. It also supplies whatever another preset omits. */

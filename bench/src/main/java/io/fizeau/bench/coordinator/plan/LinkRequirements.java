@@ -118,7 +118,7 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
         }
         rows.forEach(LinkRequirements::hasSlowStartAfterIdle);
         final List<String> reasons = new ArrayList<>();
-        for (final LinkKind kind : name.isEmpty() ? linksByPreference() : List.of(Links.named(name))) {
+        for (final LinkKind kind : candidates(name)) {
             final Optional<String> reason = unsupportedReason(kind, linkAvailability);
             if (reason.isEmpty()) {
                 return Optional.of(kind);
@@ -129,6 +129,16 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
                 name.isEmpty()
                         ? "no link supports this impairment on this host: " + String.join("; ", reasons)
                         : "--link " + reasons.get(0) + " (fizeau doctor lists the links)");
+    }
+
+    /** Returns whether {@link #choose} has a link that supports all rows. */
+    boolean isSatisfiable(final String name, final Function<LinkKind, Availability> linkAvailability) {
+        return candidates(name).stream()
+                .anyMatch(kind -> unsupportedReason(kind, linkAvailability).isEmpty());
+    }
+
+    private List<LinkKind> candidates(final String name) {
+        return name.isEmpty() ? linksByPreference() : List.of(Links.named(name));
     }
 
     private List<LinkKind> linksByPreference() {

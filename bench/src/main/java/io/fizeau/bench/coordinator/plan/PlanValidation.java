@@ -147,6 +147,7 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 .collect(Collectors.joining("; "));
         for (final PlannedVariant variant : request.variants()) {
             for (final String name : benchmarks.stream()
+                    .filter(benchmark -> rows.isEmpty() || !request.isLinkDispensable(benchmark))
                     .map(SelectedBenchmark::suiteName)
                     .distinct()
                     .toList()) {

@@ -192,6 +192,16 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
             crossProduct(benchmark, fixedParams, isTcp, param -> values(benchmark, transport, param))
                     .forEach(row -> rows.put(row, transport));
         }
+        // A preset's perLink adapts only its own transports to the host.
+        if (request.isLinkDispensable(benchmark)
+                && transportKey(benchmark).isPresent()
+                && !new LinkRequirements(List.copyOf(rows.keySet()), false)
+                        .isSatisfiable(request.link(), request.host().linkAvailability())) {
+            skip(
+                    transport,
+                    benchmark.suiteName() + " needs a link emulator that can carry it (fizeau doctor lists the links)");
+            rows.clear();
+        }
         return rows;
     }
 

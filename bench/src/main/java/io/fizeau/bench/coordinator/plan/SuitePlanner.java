@@ -27,6 +27,7 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.LinkKind;
@@ -60,6 +61,12 @@ public final class SuitePlanner implements RowCatalog {
      * switches between slices. With a fixed warm-up, a fork waits about as long for the JIT compilers.
      */
     private static final Duration SLICED_WARM_UP_ESTIMATE = Duration.ofSeconds(3);
+
+    /**
+     * What the adaptive warm-up of a plug-in takes in addition, because the JIT compilers work much longer on a library. In the
+     * reference runs, {@code tcp-nio} settles within 2 s, Netty within 7 s, and gRPC after 8 s or never.
+     */
+    private static final Duration PLUGIN_WARM_UP_ESTIMATE = Duration.ofSeconds(6);
 
     /** The time up to which a fork is extended to cover a whole trace. */
     private static final Duration MAX_DEFAULT_REPLAY_TIME = Duration.ofSeconds(30);
@@ -392,7 +399,7 @@ public final class SuitePlanner implements RowCatalog {
                                     row,
                                     jmh.apply(row),
                                     SlicePlan.transport(row, registry).orElseThrow())
-                            : forkTime.plus(FORK_OVERHEAD));
+                            : forkTime.plus(FORK_OVERHEAD).plus(pluginWarmUp(row, jmh.apply(row), registry)));
         }
         for (final List<PlannedRow> shared : ForkSharing.forks(rows, jmh)) {
             final Duration overhead = FORK_OVERHEAD.plus(unslicedOverhead(shared.get(0), jmh.apply(shared.get(0))));
@@ -400,6 +407,18 @@ public final class SuitePlanner implements RowCatalog {
             shared.forEach(row -> times.merge(row, saving, Duration::minus));
         }
         return times;
+    }
+
+    private static Duration pluginWarmUp(
+            final PlannedRow row, final JmhArguments jmh, final Function<PlannedRow, Transports> registry) {
+        final Duration timeToLimit = jmh.warmUpLimit().minus(SLICED_WARM_UP_ESTIMATE);
+        final boolean isPlugin = SlicePlan.transport(row, registry)
+                .map(ConfiguredTransport::transport)
+                .filter(PluginLoader::isPlugin)
+                .isPresent();
+        return isPlugin && !timeToLimit.isNegative()
+                ? Collections.min(List.of(PLUGIN_WARM_UP_ESTIMATE, timeToLimit))
+                : Duration.ZERO;
     }
 
     private static Duration unslicedOverhead(final PlannedRow row, final JmhArguments jmh) {

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.plan;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SIZES;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param baseline the name of the baseline variant or, in a run without variants, a value of the compared parameter;
  *     empty to use the first variant or value.
  * @param workload the trace and the sample payload.
+ * @param link the link emulator that the user selected, or empty.
  * @param isSweep whether the rows are the first steps of a rate search.
  * @param isSliced whether the compared forks are interleaved in time slices where possible.
  * @param isRemote whether the experiment will run on other hosts. If so, the planner ignores the capabilities of this
@@ -45,6 +47,7 @@ record SuiteRequest(
         PlannedWorkload workload,
 
         ServerLocation server,
+        String link,
         boolean isSweep,
         boolean isSliced,
         boolean isRemote,
@@ -90,6 +93,7 @@ record SuiteRequest(
                 experiment.get(BASELINE),
                 workload,
                 new ServerLocation(experiment.get(SERVER), host.hostManifests()),
+                experiment.get(LINK),
                 isSweep,
                 policy.isSliced(),
                 experiment.isRemote(),
@@ -130,6 +134,14 @@ record SuiteRequest(
             return suites;
         }
         return selections.get(0).impairments().isEmpty() ? preset.suites() : preset.impairedSuites();
+    }
+
+    /** Returns whether only the preset asks for a benchmark's emulated link. The run then omits what no link can carry. */
+    boolean isLinkDispensable(final SelectedBenchmark benchmark) {
+        return suites.isEmpty()
+                && !usesHosts()
+                && benchmark.linkUse().isRequired()
+                && benchmark.impairmentSelection().isEmpty();
     }
 
     /** Returns the preset's settings, followed by the user's, which override them. */

@@ -47,6 +47,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -55,6 +57,7 @@ public final class Pipeline {
     private final RunContext context;
     private final RunListener listener;
     private final UnaryOperator<BenchmarkSource> decorator;
+    private final Set<String> printedLines = ConcurrentHashMap.newKeySet();
 
     /** Creates a pipeline that starts real forks. */
     public Pipeline(final RunContext context, final RunListener listener) {
@@ -136,6 +139,7 @@ public final class Pipeline {
     }
 
     /** Measures a prepared plan into a new folder; empty if it is interrupted before its first fork. */
+    @SuppressWarnings("try") // the filter acts by being open
     private Optional<MeasuredRun> measure(
             final Plan plan,
             final BenchmarkSource source,
@@ -143,7 +147,8 @@ public final class Pipeline {
             final Supplier<ProgressListener> display,
             final GracefulShutdown shutdown) {
         try (Testbed testbed = source.open(plan);
-                ProgressListener progress = display.get()) {
+                ProgressListener progress = display.get();
+                RepeatedLineFilter ignored = new RepeatedLineFilter(printedLines)) {
             final RunMetadata metadata = testbed.collectMetadata(progress, shutdown);
             if (shutdown.isRequested()) {
                 return Optional.empty();

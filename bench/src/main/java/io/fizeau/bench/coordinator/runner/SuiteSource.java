@@ -1,8 +1,11 @@
 package io.fizeau.bench.coordinator.runner;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PLUGIN;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER_MANIFEST;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
@@ -81,21 +84,40 @@ public final class SuiteSource implements BenchmarkSource {
         return variants.missingClassPath();
     }
 
-    /** The transports and suites of the plug-ins replace those of the preset. */
+    /**
+     * The transports and suites of the plug-ins replace those of the preset. A run that selects only a user's plug-in and
+     * transports is the default run of those transports, against TCP.
+     */
     @Override
     public Experiment experiment() {
         Experiment experiment = variants.experiment();
-        final PlannedVariant first = experiment.variants().get(0);
-        final List<String> transports = new ArrayList<>(variants.pluginTransports());
-        if (!transports.isEmpty() && first.transport().isEmpty() && selectedTransports.isEmpty()) {
-            if (!first.isNamed()) {
-                transports.add(0, VariantSet.DEFAULT_TRANSPORT);
-            }
-            experiment = experiment.with(TRANSPORTS, transports);
+        if (experiment.kind() == ExperimentKind.SUITES && experiment.isDefault(SUITES)) {
+            experiment = experiment.with(SUITES, variants.pluginSuites());
         }
-        return experiment.kind() == ExperimentKind.SUITES && experiment.isDefault(SUITES)
-                ? experiment.with(SUITES, variants.pluginSuites())
+        final PlannedVariant first = experiment.variants().get(0);
+        final List<String> provided = variants.pluginTransports();
+        if (provided.isEmpty() || !first.transport().isEmpty()) {
+            return experiment;
+        }
+        if (selectedTransports.isEmpty()) {
+            experiment = experiment.with(TRANSPORTS, first.isNamed() ? provided : withBaseline(provided));
+        }
+        final boolean isDefaultRun = experiment.isDefault(PRESET)
+                && !experiment.get(FLAMEGRAPH) // loss recovery cannot be profiled
+                && !variants.userPluginNames(first).isEmpty()
+                && !experiment.without(PLUGIN).without(TRANSPORTS).selectsAnything();
+        return isDefaultRun
+                ? experiment
+                        .with(PRESET, Optional.of(Presets.read(Presets.OVERVIEW)))
+                        .with(TRANSPORTS, withBaseline(experiment.get(TRANSPORTS)))
                 : experiment;
+    }
+
+    private static List<String> withBaseline(final List<String> specs) {
+        final List<String> all = new ArrayList<>(specs);
+        all.remove(VariantSet.DEFAULT_TRANSPORT);
+        all.add(0, VariantSet.DEFAULT_TRANSPORT);
+        return all;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package example;
 
+import io.fizeau.core.settings.Option;
 import io.fizeau.core.simple.Acceptor;
 import io.fizeau.core.simple.Endpoint;
 import io.fizeau.core.simple.MessageChannel;
@@ -23,10 +24,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class PlainTcp implements SimpleTransport {
     private static final int MAX_MESSAGE_BYTES = 64 * 1024;
 
+    /** Set it after the transport's name: {@code plain-tcp?noDelay=false}. */
+    private static final Option<Boolean> NO_DELAY = Option.flag("noDelay", true, "disables Nagle's algorithm");
+
     @Override
     public TransportDescription describe() {
         return new TransportDescription("plain-tcp", "length-prefixed TCP", WireProtocol.TCP, MAX_MESSAGE_BYTES)
-                .guarantees(Guarantee.RELIABLE, Guarantee.ORDERED, Guarantee.FLOW_CONTROLLED, Guarantee.CONNECTED);
+                .guarantees(Guarantee.RELIABLE, Guarantee.ORDERED, Guarantee.FLOW_CONTROLLED, Guarantee.CONNECTED)
+                .options(NO_DELAY);
     }
 
     @Override
@@ -44,7 +49,7 @@ public final class PlainTcp implements SimpleTransport {
             protected void poll() throws IOException {
                 SocketChannel socket = selector.selectNow(key -> {}) > 0 ? server.accept() : null;
                 if (socket != null) {
-                    accept(new TcpChannel(socket));
+                    accept(new TcpChannel(socket, endpoint));
                 }
             }
 
@@ -58,7 +63,7 @@ public final class PlainTcp implements SimpleTransport {
 
     @Override
     public MessageChannel connect(Endpoint endpoint) throws IOException {
-        return new TcpChannel(SocketChannel.open(endpoint.address()));
+        return new TcpChannel(SocketChannel.open(endpoint.address()), endpoint);
     }
 
     private static final class TcpChannel extends MessageChannel {
@@ -67,9 +72,10 @@ public final class PlainTcp implements SimpleTransport {
         private final DirectBuffer inView = new UnsafeBuffer(in);
         private final SocketChannel socket;
 
-        TcpChannel(SocketChannel socket) throws IOException {
+        TcpChannel(SocketChannel socket, Endpoint endpoint) throws IOException {
             this.socket = socket;
-            socket.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+            boolean noDelay = endpoint.settings().get(NO_DELAY);
+            socket.setOption(StandardSocketOptions.TCP_NODELAY, noDelay).configureBlocking(false);
         }
 
         @Override

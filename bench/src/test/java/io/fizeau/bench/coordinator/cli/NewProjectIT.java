@@ -22,8 +22,8 @@ class NewProjectIT {
     Path home;
 
     @ParameterizedTest
-    @CsvSource({"transport, my-wire, my-wire, MyWire, 3", "layer, my-sum, tcp-nio+my-sum, MySum, 3"})
-    void shouldCreateAProjectThatIsBuiltAndMeasured(String kind, String name, String spec, String type, int rows)
+    @CsvSource({"transport, my-wire, my-wire?noDelay=true, MyWire", "layer, my-sum, tcp-nio+my-sum, MySum"})
+    void shouldCreateAProjectThatIsBuiltAndMeasured(String kind, String name, String spec, String type)
             throws IOException, InterruptedException {
         Path project = home.resolve("project");
         run("new", kind, name, project.toString());
@@ -36,14 +36,22 @@ class NewProjectIT {
         assertThat(report).contains("Failures: 0, Errors: 0").containsPattern("Tests run: [1-9]\\d");
 
         String[] runArguments = {
-            "run", "--plugin", project.toString(), "--transports", spec, "--rounds", "1", "--skip-tck", "--"
+            "run",
+            "--plugin",
+            project.toString(),
+            "--transports",
+            spec,
+            "--preset=quick",
+            "--rounds=1",
+            "--skip-tck",
+            "--"
         };
         run(Stream.concat(Stream.of(runArguments), Stream.of("-wi", "1", "-w", "100ms", "-i", "1", "-r", "100ms"))
                 .toArray(String[]::new));
         JsonNode results =
                 new ObjectMapper().readTree(Files.readString(runFolder().resolve("jmh.json")));
         assertThat(results)
-                .hasSize(rows)
+                .hasSize(3)
                 .allSatisfy(
                         row -> assertThat(row.get("primaryMetric").get("score").asDouble())
                                 .isPositive());

@@ -121,6 +121,22 @@ public final class PluginJar {
         }
     }
 
+    /** A transport that can recover from loss. */
+    public static final class ReliableUdp extends Plugged {
+        @Override
+        public WireProtocol wireProtocol() {
+            return WireProtocol.UDP;
+        }
+
+        @Override
+        public Guarantees guarantees(Settings settings) {
+            return super.guarantees(settings)
+                    .with(Guarantee.RELIABLE)
+                    .with(Guarantee.ORDERED)
+                    .with(Guarantee.CROSSES_HOSTS);
+        }
+    }
+
     /** A transport whose constructor throws. */
     public static final class Throwing extends Plugged {
         /** Throws. */

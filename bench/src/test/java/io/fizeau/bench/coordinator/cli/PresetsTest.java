@@ -78,6 +78,17 @@ class PresetsTest {
     }
 
     @Test
+    void shouldOmitLossRecoveryIfNoLinkCarriesTheSelectedTransports() {
+        SuitePlan plan = Plans.plan(
+                Plans.experiment(Presets.read(Presets.OVERVIEW), "", Plans.settings("tcp-nio", "", "", "")),
+                hostWith("udp-proxy"));
+
+        assertThat(plan.rows()).hasSize(2);
+        assertThat(plan.link()).isEmpty();
+        assertThat(plan.skipped()).containsOnlyKeys("tcp-nio");
+    }
+
+    @Test
     void shouldPlanTheDefaultRunFromACopyOfItsFile() {
         String file = DIRECTORY.resolve("overview.yaml").toString();
 
@@ -169,13 +180,16 @@ class PresetsTest {
 
     /** Plans for a host that has only one link emulator. */
     private static SuitePlan plan(String name, String suites, String link) {
-        HostCapabilities host = new HostCapabilities(
+        return Plans.plan(Plans.experiment(Presets.read(name), suites, Plans.settings("", "", "", "")), hostWith(link));
+    }
+
+    private static HostCapabilities hostWith(String link) {
+        return new HostCapabilities(
                 kind -> kind.name().equals(link) ? Availability.available() : Availability.unavailable("absent"),
                 Availability::available,
                 () -> true,
                 List.of(),
                 "");
-        return Plans.plan(Plans.experiment(Presets.read(name), suites, Plans.settings("", "", "", "")), host);
     }
 
     @Test

@@ -1,0 +1,54 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PluginPlanTest {
+    @TempDir
+    Path home;
+
+    /** Every host has the UDP proxy, which cannot carry the baseline. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--seed=1", "--transports=plugged", "--transports=plugged,tcp-nio"})
+    void shouldPlanTheDefaultRunAgainstTcp(String option) throws IOException {
+        assertThat(plan(option, "--link=udp-proxy"))
+                .contains("Preset overview: 6 rows", "tcp-nio: recovery needs a link emulator")
+                .containsSubsequence(
+                        "roundtrip  tcp-nio",
+                        "throughput  tcp-nio",
+                        "roundtrip  plugged",
+                        "throughput  plugged",
+                        "recovery  plugged");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--suites=roundtrip", "--sizes=64", "--preset=quick", "--flamegraph"})
+    void shouldAddNothingToAFurtherSelection(String option) throws IOException {
+        assertThat(plan("--transports=plugged", option))
+                .contains("Preset quick")
+                .doesNotContain("tcp-nio");
+    }
+
+    @Test
+    void shouldExpectALongerAdaptiveWarmUpOfAPlugin() throws IOException {
+        assertThat(DryRun.of(home, "run", "--suites=roundtrip", "--rounds=1", "--transports=tcp-nio,udp")
+                        .plan())
+                .contains("about 12 s");
+        assertThat(plan("--suites=roundtrip", "--rounds=1", "--skip-tck")).contains("about 18 s");
+    }
+
+    private String plan(String... options) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of("run", "--plugin=" + PluginJar.of(home, PluginJar.ReliableUdp.class)));
+        command.addAll(List.of(options));
+        return DryRun.of(home, command).plan();
+    }
+}
