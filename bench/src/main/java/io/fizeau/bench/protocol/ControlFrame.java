@@ -25,8 +25,8 @@ import org.agrona.MutableDirectBuffer;
  *      48      8  request: messages per credit; response: messages received
  *      56      8  request: 1 if paused; response: highest sequence number received, plus 1
  *      64      8  request: max response length, or 0 if all messages have one length;
- *                 response: messages with an invalid length, phase or content
- *      72      8  request: ID of the samples for responses, or -1; response: duplicate or reordered messages
+ *                 response, 4 bytes each: messages with an invalid length, phase or content; expired messages
+ *      72      8  request: ID of the samples for responses, or -1; response, 4 bytes each: reordered messages; duplicates
  * }</pre>
  *
  * <p>The write methods place the frame at offset 0. Stateless and thread-safe.
@@ -47,7 +47,9 @@ public final class ControlFrame {
     private static final int COUNT_OFFSET = 48;
     private static final int NEXT_SEQUENCE_OFFSET = 56;
     private static final int INVALID_COUNT_OFFSET = 64;
-    private static final int OUT_OF_ORDER_COUNT_OFFSET = 72;
+    private static final int EXPIRED_COUNT_OFFSET = 68;
+    private static final int REORDERED_COUNT_OFFSET = 72;
+    private static final int DUPLICATE_COUNT_OFFSET = 76;
 
     private static final int MAX_RESPONSE_LENGTH_OFFSET = 64;
     private static final int SAMPLES_ID_OFFSET = 72;
@@ -161,24 +163,25 @@ public final class ControlFrame {
      * Writes the progress of a phase.
      *
      * @param requestId the ID of the request being responded to, or -1 for a credit.
-     * @param nextSequence the highest sequence number received, plus 1.
+     * @param sequences the valid messages that have not expired.
      * @param invalidCount the number of messages with an invalid length, phase or content.
-     * @param outOfOrderCount the number of duplicate or reordered messages.
+     * @param expiredCount the number of messages discarded after the lifetime of a publisher's phase.
      */
     public static void writeProgress(
             final MutableDirectBuffer buffer,
             final long requestId,
             final int runId,
             final int phase,
-            final long receivedCount,
-            final long nextSequence,
+            final SequenceTracker sequences,
             final long invalidCount,
-            final long outOfOrderCount) {
+            final long expiredCount) {
         writeCommonFields(buffer, ControlFrameType.PROGRESS, requestId, runId, phase);
-        putLong(buffer, COUNT_OFFSET, receivedCount);
-        putLong(buffer, NEXT_SEQUENCE_OFFSET, nextSequence);
-        putLong(buffer, INVALID_COUNT_OFFSET, invalidCount);
-        putLong(buffer, OUT_OF_ORDER_COUNT_OFFSET, outOfOrderCount);
+        putLong(buffer, COUNT_OFFSET, sequences.inOrderCount());
+        putLong(buffer, NEXT_SEQUENCE_OFFSET, sequences.nextSequence());
+        putCount(buffer, INVALID_COUNT_OFFSET, invalidCount);
+        putCount(buffer, EXPIRED_COUNT_OFFSET, expiredCount);
+        putCount(buffer, REORDERED_COUNT_OFFSET, sequences.reorderedCount());
+        putCount(buffer, DUPLICATE_COUNT_OFFSET, sequences.duplicateCount());
     }
 
     /** Returns the ID of the run that the frame refers to. */
@@ -218,12 +221,22 @@ public final class ControlFrame {
 
     /** Returns the number of messages with an invalid length, phase or content, from a response. */
     public static long invalidCount(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset + INVALID_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        return buffer.getInt(offset + INVALID_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Returns the number of duplicate or reordered messages, from a response. */
-    public static long outOfOrderCount(final DirectBuffer buffer, final int offset) {
-        return buffer.getLong(offset + OUT_OF_ORDER_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    /** Returns the number of expired messages, from a response. */
+    public static long expiredCount(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset + EXPIRED_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the number of reordered messages, from a response. */
+    public static long reorderedCount(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset + REORDERED_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the number of duplicate messages, from a response. */
+    public static long duplicateCount(final DirectBuffer buffer, final int offset) {
+        return buffer.getInt(offset + DUPLICATE_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
     private static void writeCommonFields(
@@ -236,6 +249,10 @@ public final class ControlFrame {
         BenchmarkFrame.writeHeader(buffer, 0, CONTROL_RUN, type.code, requestId, 0, FRAME_BYTES);
         putInt(buffer, TARGET_RUN_OFFSET, runId);
         putInt(buffer, TARGET_PHASE_OFFSET, phase);
+    }
+
+    private static void putCount(final MutableDirectBuffer buffer, final int offset, final long count) {
+        putInt(buffer, offset, (int) Math.min(Integer.MAX_VALUE, count));
     }
 
     private static void putInt(final MutableDirectBuffer buffer, final int offset, final int value) {

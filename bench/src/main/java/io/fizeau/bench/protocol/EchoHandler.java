@@ -245,10 +245,9 @@ public final class EchoHandler implements ConnectionHandler {
         private long creditPeriodNs;
         private long lastProgressNs;
 
-        private long receivedCount;
-        private long nextSequence;
+        private final SequenceTracker sequences = new SequenceTracker();
         private long corruptCount;
-        private long outOfOrderCount;
+        private long expiredCount;
         private long publishedReceivedCount;
         private long publishedCorruptCount;
         private long unpublishedBytes;
@@ -285,6 +284,7 @@ public final class EchoHandler implements ConnectionHandler {
                 simulateService(buffer, offset);
             }
             if (!isEcho && hasExpired()) {
+                expiredCount++;
                 return Delivery.CONSUMED;
             }
             if (isEcho
@@ -296,12 +296,7 @@ public final class EchoHandler implements ConnectionHandler {
                 corruptCount++;
                 return Delivery.CONSUMED;
             }
-            final long sequence = BenchmarkFrame.sequence(buffer, offset);
-            if (sequence < nextSequence) {
-                outOfOrderCount++;
-            } else {
-                nextSequence = sequence + 1;
-                receivedCount++;
+            if (sequences.onMessage(BenchmarkFrame.sequence(buffer, offset))) {
                 unpublishedBytes += length;
             }
             if (isEcho) {
@@ -318,7 +313,7 @@ public final class EchoHandler implements ConnectionHandler {
                 return false;
             }
             final long nowNs = System.nanoTime();
-            if (receivedCount == 0) {
+            if (sequences.inOrderCount() == 0) {
                 firstMessageNs = nowNs;
             }
             return nowNs - firstMessageNs > lifetimeNs;
@@ -408,7 +403,9 @@ public final class EchoHandler implements ConnectionHandler {
             if (isControlEnabled && ControlFrame.isControl(buffer, offset, length)) {
                 return onControl(buffer, offset);
             }
-            if (messageBytes >= 0) {
+            if (isStale(buffer, offset, length)) {
+                sequences.onStale();
+            } else if (messageBytes >= 0) {
                 corruptCount++;
             } else if (send(buffer, offset, length) == SendStatus.BACK_PRESSURED) {
                 return Delivery.RETRY;
@@ -417,6 +414,15 @@ public final class EchoHandler implements ConnectionHandler {
                 bytes.add(length);
             }
             return Delivery.CONSUMED;
+        }
+
+        private boolean isStale(final DirectBuffer buffer, final int offset, final int length) {
+            return length >= BenchmarkFrame.HEADER_BYTES
+                    && length <= messageBytes
+                    && BenchmarkFrame.messageBytes(buffer, offset) == length
+                    && BenchmarkFrame.runId(buffer, offset) == runId
+                    && BenchmarkFrame.phaseId(buffer, offset) >= 0
+                    && BenchmarkFrame.phaseId(buffer, offset) < phase;
         }
 
         @CompilerControl(CompilerControl.Mode.DONT_INLINE) // its rare branches must not deoptimize the echo path
@@ -431,10 +437,10 @@ public final class EchoHandler implements ConnectionHandler {
             }
             final int requestedRunId = ControlFrame.targetRun(buffer, offset);
             final int requestedPhase = ControlFrame.targetPhase(buffer, offset);
-            final boolean isCurrent = messageBytes >= 0 && requestedRunId == runId && requestedPhase == phase;
+            final boolean hasBegun = messageBytes >= 0 && requestedRunId == runId && requestedPhase <= phase;
             // Ignore a retransmitted BEGIN: resetting the counters would lose the messages received since the original
             // BEGIN.
-            if (type == ControlFrameType.BEGIN && !isCurrent) {
+            if (type == ControlFrameType.BEGIN && !hasBegun) {
                 begin(requestedRunId, requestedPhase, buffer, offset);
             }
             publishCounts();
@@ -472,10 +478,9 @@ public final class EchoHandler implements ConnectionHandler {
             fanOutSnapshot = null;
             fanOutIndex = 0;
             setSubscribed(isSubscriber);
-            receivedCount = 0;
-            nextSequence = 0;
+            sequences.reset();
             corruptCount = 0;
-            outOfOrderCount = 0;
+            expiredCount = 0;
             publishedReceivedCount = 0;
             publishedCorruptCount = 0;
         }
@@ -514,15 +519,7 @@ public final class EchoHandler implements ConnectionHandler {
         }
 
         private SendStatus sendProgress(final long requestId) {
-            ControlFrame.writeProgress(
-                    responseBuffer,
-                    requestId,
-                    runId,
-                    phase,
-                    receivedCount,
-                    nextSequence,
-                    corruptCount,
-                    outOfOrderCount);
+            ControlFrame.writeProgress(responseBuffer, requestId, runId, phase, sequences, corruptCount, expiredCount);
             lastProgressNs = System.nanoTime();
             ControlFrame.putTimeNs(responseBuffer, lastProgressNs);
             ControlFrame.putGroupId(responseBuffer, group == null ? 0 : group.id());
@@ -548,6 +545,7 @@ public final class EchoHandler implements ConnectionHandler {
         }
 
         void publishCounts() {
+            final long receivedCount = sequences.inOrderCount();
             final long newMessages = receivedCount - publishedReceivedCount;
             if (newMessages > 0) {
                 messages.add(newMessages);

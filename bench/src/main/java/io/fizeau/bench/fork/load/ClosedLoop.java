@@ -3,6 +3,7 @@ package io.fizeau.bench.fork.load;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
@@ -13,7 +14,6 @@ import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Delivery;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
@@ -41,7 +41,6 @@ public final class ClosedLoop implements AutoCloseable {
     private final ControlChannel controlChannel;
     private final Connection connection;
     private final int messageBytes;
-    private final boolean isReliable;
     private final int runId;
 
     private final LatencyRecorder serviceTimes = LatencyRecorder.withEpisodes();
@@ -52,6 +51,7 @@ public final class ClosedLoop implements AutoCloseable {
     private long nextSequence;
     private long backPressureCount;
     private long emptyPollCount;
+    private boolean isBackPressured;
 
     // Written by the loop's thread between phases, read by the delivering thread.
     private volatile int phase;
@@ -69,7 +69,6 @@ public final class ClosedLoop implements AutoCloseable {
      * @throws TransportException if the connection times out.
      */
     public ClosedLoop(final ClientContext context) {
-        this.isReliable = context.settings().guarantees().has(Guarantee.RELIABLE);
         this.messageBytes = context.settings().messageBytes();
         this.requests = new RequestWriter(context.settings(), context.runId());
         this.sizeClasses = SizeClassRecorder.of(context.settings().workload());
@@ -79,6 +78,7 @@ public final class ClosedLoop implements AutoCloseable {
         responseHandler.connect(DeliveryThread.LOOP);
         this.controlChannel = responseHandler.controlChannel();
         this.connection = controlChannel.connection();
+        controlChannel.setLossProbe(this::probeLoss);
     }
 
     /**
@@ -215,18 +215,16 @@ public final class ClosedLoop implements AutoCloseable {
     /**
      * Ends the phase and returns its message counters.
      *
-     * @throws TransportException if a message was corrupt, a reliable transport duplicated one, or the server does not respond.
+     * @throws TransportException if a message was corrupt, the transport violated a guarantee, or the server does not respond.
      */
     public PhaseCounts endPhase() {
         final ServerProgress serverProgress = controlChannel.requestProgress();
         if (corruptCount.get() + serverProgress.corrupt() > 0) {
             throw corruptionError(serverProgress.corrupt());
         }
-        if (isReliable && staleCount.get() > 0) {
-            throw controlChannel.deliveryFailure(
-                    "the transport guarantees delivery exactly once, but " + staleCount.get() + " responses to "
-                            + nextSequence + " requests were duplicates or had a wrong sequence number");
-        }
+        // Every request has had its response, so any other response is a duplicate.
+        controlChannel.checkDelivery(new DeliveryCounts(0, staleCount.get(), 0));
+        controlChannel.checkDelivery(serverProgress.delivery(nextSequence).withoutLoss());
         return new PhaseCounts(
                 nextSequence, nextSequence, staleCount.get() + serverProgress.outOfOrder(), backPressureCount);
     }
@@ -241,7 +239,9 @@ public final class ClosedLoop implements AutoCloseable {
         SendStatus status = connection.send(message, 0, requests.requestBytes());
         while (status != SendStatus.ACCEPTED) {
             backPressureCount++;
+            isBackPressured = true;
             controlChannel.onNotAccepted(status, sequence);
+            isBackPressured = false;
             status = connection.send(message, 0, requests.requestBytes());
         }
         controlChannel.onDutyCycle(sequence);
@@ -258,6 +258,12 @@ public final class ClosedLoop implements AutoCloseable {
                 controlChannel.idle(sequence);
             }
         }
+    }
+
+    private long probeLoss() {
+        return !isBackPressured && controlChannel.probe()
+                ? nextSequence - 1 - (long) LAST_RESPONSE_SEQUENCE.getAcquire(this)
+                : 0;
     }
 
     private TransportException corruptionError(final long serverCorruptCount) {

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.usage.IdleTimer;
 import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.bench.protocol.ControlFrameType;
+import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
@@ -25,7 +26,9 @@ import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -48,6 +51,9 @@ public final class ControlChannel {
 
     private static final int YIELDS_PER_CHECK = 8;
     private static final int POLL_LIMIT = 16;
+
+    /** A probe gets a part of the timeout, so that it adds little to the wait for a server that hangs. */
+    private static final int PROBE_TIMEOUT_DIVISOR = 4;
 
     private static final VarHandle LAST_RESPONSE_ID = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "lastResponseId", VarHandle.class, ControlChannel.class, long.class);
@@ -79,12 +85,15 @@ public final class ControlChannel {
     long receivedCount;
     long nextSequence;
     long corruptCount;
-    private long outOfOrderCount;
+    long duplicateCount;
+    long reorderedCount;
+    private long expiredCount;
     private long lastResponseId = -1;
 
     // Confined to the load generator's thread.
     private long progressAtLastIdle;
     private long beginTimeNs;
+    private LongSupplier lossProbe = () -> 0;
     private boolean areServerCountersPaused;
     private int pollsUntilCheck;
     private long lastNodePollNs = System.nanoTime();
@@ -216,7 +225,7 @@ public final class ControlChannel {
                 idle(startNs);
             }
         }
-        return new ServerProgress(0, 0, 0, 0);
+        return new ServerProgress(0, 0, 0, 0, 0, 0);
     }
 
     private ServerProgress query() {
@@ -270,7 +279,9 @@ public final class ControlChannel {
             receivedCount = ControlFrame.receivedCount(buffer, offset);
             nextSequence = ControlFrame.nextSequence(buffer, offset);
             corruptCount = ControlFrame.invalidCount(buffer, offset);
-            outOfOrderCount = ControlFrame.outOfOrderCount(buffer, offset);
+            duplicateCount = ControlFrame.duplicateCount(buffer, offset);
+            reorderedCount = ControlFrame.reorderedCount(buffer, offset);
+            expiredCount = ControlFrame.expiredCount(buffer, offset);
         } else if (!isEchoedByServer) {
             return false; // the request came back without reaching the server
         }
@@ -350,21 +361,63 @@ public final class ControlChannel {
                 context.peerMonitor().appendServerError(reason == null ? message : message + " (" + reason + ')'));
     }
 
-    /** Returns a {@link #failure} for corruption or loss, which invalidates the row whatever its other forks show. */
+    /** Returns a {@link #failure} for a delivery fault, which invalidates the row whatever its other forks show. */
     public TransportException deliveryFailure(final String message) {
         context.peerMonitor().onDeliveryFault(message);
         return failure(message);
     }
 
+    /**
+     * Checks what a receiver has seen against the transport's guarantees.
+     *
+     * @throws TransportException a {@link #deliveryFailure}, if one message violates them.
+     */
+    public void checkDelivery(final DeliveryCounts counts) {
+        final Optional<String> violation = counts.violation(settings.guarantees());
+        if (violation.isPresent()) {
+            throw deliveryFailure(violation.get());
+        }
+    }
+
+    /** Sets how a timeout counts the lost messages: those that are still missing after a successful {@link #probe}. */
+    public void setLossProbe(final LongSupplier lostCount) {
+        lossProbe = lostCount;
+    }
+
+    /** Blocks for one control round trip, and returns whether it succeeded. That distinguishes a loss from a stall. */
+    public boolean probe() {
+        if (hasFixedRequest) {
+            return false;
+        }
+        ControlFrame.writeQuery(requestBuffer, ++requestId, runId, phase);
+        try {
+            exchange(settings.timeoutNs() / PROBE_TIMEOUT_DIVISOR);
+            return true;
+        } catch (final TransportException e) {
+            return false; // the caller reports the timeout that made it probe
+        }
+    }
+
+    /** Returns the failure for a timeout: a {@link #deliveryFailure} if a reliable transport has lost a message. May block. */
+    public TransportException timeoutFailure(final String message) {
+        return new DeliveryCounts(lossProbe.getAsLong(), 0, 0)
+                .violation(settings.guarantees())
+                .map(violation -> deliveryFailure(message + ": " + violation))
+                .orElseGet(() -> failure(message));
+    }
+
     private ServerProgress exchange() {
+        return exchange(settings.timeoutNs());
+    }
+
+    private ServerProgress exchange(final long timeoutNs) {
         final long startNs = System.nanoTime();
         long sentNs = startNs - RETRY_INTERVAL_NS;
         boolean maySend = true;
         while (lastResponseId() != requestId) {
             final long nowNs = System.nanoTime();
-            if (nowNs - startNs > settings.timeoutNs()) {
-                throw failure("the server did not respond within " + TimeUnit.NANOSECONDS.toMillis(settings.timeoutNs())
-                        + " ms");
+            if (nowNs - startNs > timeoutNs) {
+                throw failure("the server did not respond within " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms");
             }
             if (maySend && nowNs - sentNs >= RETRY_INTERVAL_NS) {
                 final SendStatus status = connection.send(requestBuffer, 0, ControlFrame.FRAME_BYTES);
@@ -379,7 +432,8 @@ public final class ControlChannel {
                 idle(nowNs);
             }
         }
-        return new ServerProgress(receivedCount, nextSequence, corruptCount, outOfOrderCount);
+        return new ServerProgress(
+                receivedCount, nextSequence, corruptCount, duplicateCount, reorderedCount, expiredCount);
     }
 
     private void checkLiveness(final long progress) {
@@ -401,7 +455,7 @@ public final class ControlChannel {
             lastProgress = progress;
             lastProgressNs = nowNs;
         } else if (nowNs - lastProgressNs > settings.timeoutNs()) {
-            throw failure("no response within " + TimeUnit.NANOSECONDS.toMillis(settings.timeoutNs()) + " ms");
+            throw timeoutFailure("no response within " + TimeUnit.NANOSECONDS.toMillis(settings.timeoutNs()) + " ms");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.workload.MessageSource;
 import io.fizeau.bench.protocol.ControlFrame;
+import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
@@ -119,6 +120,7 @@ public final class CreditBasedStream implements AutoCloseable {
         this.controlChannel = ControlChannel.connect(
                 context, credits, receiverThreads == null ? DeliveryThread.LOOP : DeliveryThread.RECEIVER);
         this.connection = controlChannel.connection();
+        controlChannel.setLossProbe(this::probeLoss);
         this.isBlocking = controlChannel.isBlocking;
         this.receiver = receiverThreads == null
                 ? null
@@ -295,22 +297,28 @@ public final class CreditBasedStream implements AutoCloseable {
     /**
      * Returns the latest credit, without waiting for one.
      *
-     * @throws TransportException if the server has received a corrupt message, or a reliable transport has skipped one.
+     * @throws TransportException if the server has received a corrupt message, or the transport has violated a guarantee.
      */
     public StreamPosition position() {
         final StreamPosition position = credits.latest();
-        checkDelivery(position.nextSequence(), position.received(), controlChannel.corruptCount);
+        checkDelivery(
+                new DeliveryCounts(
+                        position.nextSequence() - position.received(),
+                        controlChannel.duplicateCount,
+                        controlChannel.reorderedCount),
+                controlChannel.corruptCount);
         return position;
     }
 
-    private void checkDelivery(final long sentCount, final long receivedCount, final long corruptCount) {
+    private void checkDelivery(final DeliveryCounts counts, final long corruptCount) {
         if (corruptCount > 0) {
             throw corruptionError(corruptCount);
         }
-        if (isReliable && receivedCount != sentCount) {
-            throw controlChannel.deliveryFailure("the transport guarantees delivery, but " + (sentCount - receivedCount)
-                    + " of " + sentCount + " messages did not arrive once and in order");
-        }
+        controlChannel.checkDelivery(counts);
+    }
+
+    private long probeLoss() {
+        return controlChannel.probe() ? nextSequence - controlChannel.receivedCount : 0;
     }
 
     /** Blocks until no message is in flight. The phase continues. */
@@ -345,13 +353,13 @@ public final class CreditBasedStream implements AutoCloseable {
     /**
      * Drains the messages in flight, ends the phase, and returns its message counters.
      *
-     * @throws TransportException if the server received a corrupt message or does not respond, or a reliable transport
-     *     lost a message.
+     * @throws TransportException if the server received a corrupt message or does not respond, or the transport
+     *     violated a guarantee.
      */
     public PhaseCounts endPhase() {
         awaitAllAcknowledged();
         final ServerProgress serverProgress = controlChannel.requestProgress();
-        checkDelivery(nextSequence, serverProgress.received(), serverProgress.corrupt());
+        checkDelivery(serverProgress.delivery(nextSequence), serverProgress.corrupt());
         // The time between slices must not count, or the credit rate would depend on how long the other forks took.
         final long elapsedNs = Math.max(1, activeTimeNs + (isDrained ? 0 : System.nanoTime() - activeSinceNs));
         final double messagesPerPeriod = (double) serverProgress.received() * CREDIT_PERIOD_NS / elapsedNs;

@@ -3,6 +3,7 @@ package io.fizeau.bench.fork.load;
 import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.workload.ReplayTrace;
+import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
@@ -10,7 +11,6 @@ import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.ConnectionState;
-import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +43,6 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
 
     private static final long JOIN_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
-    private static final List<Guarantee> ECHOES_IN_ORDER = List.of(Guarantee.RELIABLE, Guarantee.ORDERED);
-
     private final ClientContext context;
     private final LoadSettings settings;
     private final OpenLoopSettings loopSettings;
@@ -64,7 +62,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     private long unsentCount;
     private long serverCorruptCount;
     private long previousStaleCount;
-    private long staleCountAtBegin;
+    private long unansweredCount; // of earlier phases; only so many stale responses are not duplicates
     private long pollCount;
     private long usefulPollCount;
 
@@ -151,7 +149,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     @Override
     public void begin(final MessageCheck check) {
         phase++;
-        staleCountAtBegin = staleCount();
+        unansweredCount += missingCount();
         requests.begin(phase, check);
         if (sizeClasses != null) {
             sizeClasses.reset();
@@ -267,7 +265,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
      * Ends the phase: sends the overdue messages, waits for the responses, and closes the trackers.
      * Between {@link #begin} and the return of this method, the loop itself allocates only a few hundred bytes.
      *
-     * @throws TransportException if the server does not respond.
+     * @throws TransportException if the server does not respond, or the transport has violated a guarantee.
      */
     @Override
     public void finish() {
@@ -276,17 +274,21 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         unsentCount = sender.finish(endNs, endNs + loopSettings.deadlineNs());
         if (!awaitResponses(endNs + loopSettings.deadlineNs())) {
             awaitBacklog();
+            awaitOvertakenResponses();
         }
         trackers.forEach(ResponseTracker::close);
         serverCorruptCount = 0;
+        DeliveryCounts atServer = DeliveryCounts.NONE;
         for (final OpenLoopConnection connection : connections) {
             // The control response is handled on the delivering thread, so that thread has finished recording this
             // phase.
-            serverCorruptCount += connection.controlChannel().requestProgress().corrupt();
+            final ServerProgress server = connection.controlChannel().requestProgress();
+            serverCorruptCount += server.corrupt();
+            atServer = atServer.plus(new DeliveryCounts(0, server.duplicated(), server.reordered()));
         }
         pollCount += sumOverReceivers(receiver -> receiver.pollCount);
         usefulPollCount += sumOverReceivers(receiver -> receiver.usefulPollCount);
-        reportDeliveryFaults();
+        checkDelivery(atServer);
     }
 
     /** A control response follows the messages that are still queued, so these count as late and not as lost. */
@@ -295,38 +297,66 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         try {
             connections.forEach(connection -> connection.controlChannel().requestProgress());
         } catch (final TransportException e) {
-            final long waitingCount = sender.accepted() - responseCount();
             if (responseCount() == responsesAtDeadline
                     || firstControlChannel().connection().state() == ConnectionState.CLOSED) {
                 throw e;
             }
-            final String description = "saturated: " + waitingCount + " messages were still waiting after "
-                    + TimeUnit.NANOSECONDS.toSeconds(settings.timeoutNs()) + " s";
-            context.peerMonitor().onSaturated(description);
-            throw firstControlChannel().failure(description);
+            throw saturationFailure(settings.timeoutNs());
         }
     }
 
-    /** Reports faults at once, because the counters of a warm-up phase or of a repeated fork are discarded. */
-    private void reportDeliveryFaults() {
-        // The control response follows all other responses.
-        if (settings.guarantees().all().containsAll(ECHOES_IN_ORDER)
-                && corruptCount() + serverCorruptCount == 0
-                && responseCount() + staleCount() - staleCountAtBegin < sender.accepted()) {
-            final String fault = settings.guarantees().has(Guarantee.CLIENT_ONLY)
-                    ? "the server did not respond to a request"
-                    : "the transport guarantees delivery, but lost a message";
-            context.peerMonitor().onDeliveryFault(fault);
+    /** Without ordering, only a timeout shows a loss. The wait is twice as long, so that it can follow a backlog. */
+    private void awaitOvertakenResponses() {
+        final long waitNs = 2 * settings.timeoutNs();
+        if (responseDelivery().isPending(settings.guarantees())
+                && corruptCount() == 0
+                && !awaitResponses(System.nanoTime() + waitNs)) {
+            throw saturationFailure(waitNs);
         }
+    }
+
+    private TransportException saturationFailure(final long waitedNs) {
+        final String description = "saturated: " + missingCount() + " messages were still waiting after "
+                + TimeUnit.NANOSECONDS.toSeconds(waitedNs) + " s";
+        context.peerMonitor().onSaturated(description);
+        return firstControlChannel().failure(description);
+    }
+
+    /** Checks every phase, because the counters of a warm-up phase or of a repeated fork are discarded. */
+    private void checkDelivery(final DeliveryCounts atServer) {
+        if (corruptCount() + serverCorruptCount > 0) {
+            context.peerMonitor().onDeliveryFault("the transport corrupts messages");
+        } else {
+            firstControlChannel().checkDelivery(responseDelivery());
+            firstControlChannel().checkDelivery(atServer);
+        }
+    }
+
+    private DeliveryCounts responseDelivery() {
+        DeliveryCounts counts = new DeliveryCounts(missingCount(), Math.max(0, staleCount() - unansweredCount), 0);
         for (final ResponseTracker tracker : trackers) {
-            if (tracker.corruptCount + serverCorruptCount > 0) {
-                context.peerMonitor().onDeliveryFault("the transport corrupts messages");
-            } else if (tracker.duplicateCount > 0 && settings.guarantees().has(Guarantee.RELIABLE)) {
-                context.peerMonitor().onDeliveryFault("the transport guarantees delivery, but duplicated a message");
-            } else if (tracker.reorderedCount > 0 && settings.guarantees().has(Guarantee.ORDERED)) {
-                context.peerMonitor().onDeliveryFault("the transport guarantees order, but reordered a message");
-            }
+            counts = counts.plus(new DeliveryCounts(0, tracker.duplicateCount, tracker.reorderedCount));
         }
+        return counts;
+    }
+
+    @Override
+    public void checkLoss() {
+        if (probeLoss() > 0) {
+            awaitOvertakenResponses();
+            checkDelivery(DeliveryCounts.NONE);
+        }
+    }
+
+    private long probeLoss() {
+        return connections.stream()
+                        .allMatch(connection -> connection.controlChannel().probe())
+                ? missingCount()
+                : 0;
+    }
+
+    private long missingCount() {
+        return sender.accepted() - responseCount();
     }
 
     /**
@@ -410,11 +440,6 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
                             + report.counts().corrupt() + " of " + messageCount + ", of " + settings.messageBytes()
                             + " bytes each, arrived with a wrong length or content");
         }
-        if (report.counts().lost() > 0 && settings.guarantees().has(Guarantee.RELIABLE)) {
-            throw firstControlChannel()
-                    .deliveryFailure("the transport guarantees delivery, but "
-                            + report.counts().lost() + " of " + messageCount + " messages had no response in time");
-        }
     }
 
     /**
@@ -455,6 +480,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
                             ? DeliveryThread.RECEIVER
                             : DeliveryThread.LOOP);
         }
+        firstControlChannel().setLossProbe(this::probeLoss);
     }
 
     private void startReceivers() {

@@ -31,6 +31,9 @@ public interface ScheduledLoad {
     /** Pauses the schedule, and returns whether all messages arrive within the deadline. Sends nothing. */
     boolean drain();
 
+    /** Fails with a delivery fault if a message that has missed its deadline is provably lost. The phase cannot continue. */
+    void checkLoss();
+
     /** Ends the phase. */
     void finish();
 }

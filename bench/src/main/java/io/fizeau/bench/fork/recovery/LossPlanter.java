@@ -249,6 +249,7 @@ public final class LossPlanter {
     }
 
     private TransportException noResponse(final String subject) {
+        loop.checkLoss();
         return failure(subject + " had no response within the deadline of " + TimeUnit.NANOSECONDS.toMillis(deadlineNs)
                 + " ms (-p deadline)");
     }

@@ -94,7 +94,7 @@ class ManagedProcessIT {
     @CsvSource({
         "roundtrip, corrupt, corrupts messages",
         "roundtrip, repeat, no response within",
-        "roundtrip, duplicate, were duplicates",
+        "roundtrip, duplicate, but duplicated",
         "roundtrip, drop, no response within",
         "roundtrip, exit, out of memory",
         "openloop, corrupt, corrupt",

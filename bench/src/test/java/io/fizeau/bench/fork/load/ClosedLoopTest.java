@@ -129,7 +129,7 @@ class ClosedLoopTest {
             for (int i = 0; i < ROUND_TRIPS; i++) {
                 assertThat(loop.roundTrip()).isEqualTo(i);
             }
-            assertThatThrownBy(loop::endPhase).hasMessageContaining("were duplicates");
+            assertThatThrownBy(loop::endPhase).hasMessageContaining("but duplicated");
         }
     }
 
@@ -145,7 +145,7 @@ class ClosedLoopTest {
                 // accepted.
                 assertThat(stale.lastSequence).isEqualTo(i);
             }
-            assertThatThrownBy(loop::endPhase).hasMessageContaining("but " + ROUND_TRIPS + " responses");
+            assertThatThrownBy(loop::endPhase).hasMessageContaining("duplicated " + ROUND_TRIPS + " messages");
         }
     }
 

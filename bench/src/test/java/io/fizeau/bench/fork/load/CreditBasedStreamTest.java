@@ -161,7 +161,7 @@ class CreditBasedStreamTest {
     @Test
     void shouldCountDuplicateOnce() {
         try (LoadFixture rig = LoadFixture.withEchoServer(Fault.DUPLICATE);
-                CreditBasedStream stream = rig.stream(UnaryOperator.identity())) {
+                CreditBasedStream stream = rig.stream(all -> all.without(Guarantee.RELIABLE))) {
             stream.begin(MessageCheck.SEQUENCE);
             for (int i = 0; i < STEPS; i++) {
                 stream.advance(STEP);

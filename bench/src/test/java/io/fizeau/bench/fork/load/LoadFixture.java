@@ -12,6 +12,7 @@ import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.tck.faulty.MemoryTransport;
 import io.fizeau.core.transport.ConnectionHandler;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
@@ -34,6 +35,7 @@ public final class LoadFixture implements AutoCloseable {
     private final Node internalThreadsClient;
     private final Address address;
     private long timeoutNs = LONG_TIMEOUT_NS;
+    private Guarantee[] waived = {};
 
     public LoadFixture(final Fault fault, final ConnectionHandler handler) {
         final Transports transports = Transports.of(List.of(new MemoryTransport(fault)), List.of());
@@ -54,6 +56,12 @@ public final class LoadFixture implements AutoCloseable {
     /** Shortens the timeout to two seconds, for tests that expect a timeout. */
     public LoadFixture withShortTimeout() {
         timeoutNs = SHORT_TIMEOUT_NS;
+        return this;
+    }
+
+    /** Removes guarantees from those that the load generators see. */
+    public LoadFixture without(final Guarantee... guarantees) {
+        waived = guarantees.clone();
         return this;
     }
 
@@ -101,6 +109,9 @@ public final class LoadFixture implements AutoCloseable {
 
     private LoadSettings settings(final UnaryOperator<Guarantees> adjustGuarantees) {
         return new LoadSettings(
-                MESSAGE_BYTES, adjustGuarantees.apply(transport.guarantees()), IdleMode.YIELD, timeoutNs);
+                MESSAGE_BYTES,
+                adjustGuarantees.apply(transport.guarantees().without(waived)),
+                IdleMode.YIELD,
+                timeoutNs);
     }
 }

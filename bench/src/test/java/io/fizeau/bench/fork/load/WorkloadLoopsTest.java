@@ -18,6 +18,7 @@ import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.SizeClass;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,8 +126,9 @@ class WorkloadLoopsTest {
         long deadlineNs = TimeUnit.MILLISECONDS.toNanos(100);
         OpenLoopSettings settings =
                 new OpenLoopSettings(Arrivals.parse("constant", 20_000, 1), deadlineNs, 1, ResponseThread.SENDER);
-        try (LoadFixture fixture =
-                        new LoadFixture(Fault.NONE, server((connection, buffer, offset, length) -> length != 900));
+        try (LoadFixture fixture = new LoadFixture(
+                                Fault.NONE, server((connection, buffer, offset, length) -> length != 900))
+                        .without(Guarantee.RELIABLE);
                 OpenLoop loop = new OpenLoop(context(fixture), settings, Thread::new)) {
             loop.begin(MessageCheck.SEQUENCE);
             LongStream.range(0, MESSAGES).forEach(i -> loop.sendNext());

@@ -2,6 +2,8 @@ package io.fizeau.studies.balancing;
 
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.SendSchedule;
+import io.fizeau.bench.protocol.DeliveryCounts;
+import io.fizeau.bench.protocol.SequenceTracker;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
@@ -14,6 +16,7 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.Connections;
 import io.fizeau.core.transport.Delivery;
+import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.transports.link.LinkClient;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
@@ -44,6 +48,9 @@ public final class LoadBalancingLoop implements AutoCloseable {
     private final ServerChannels channels;
     private final LoadBalancer balancer; // guarded by this
     private final SendSchedule schedule;
+    private final Guarantees guarantees;
+    private final ResponseHandler[] handlers;
+    private Consumer<String> deliveryFaultListener = description -> {};
     private int phase;
     private long startNs;
     private long sequence;
@@ -67,6 +74,8 @@ public final class LoadBalancingLoop implements AutoCloseable {
         NodePoller.requireSupported(transport);
         final int serverCount = settings.slowdowns().size();
         this.settings = settings;
+        this.guarantees = transport.guarantees();
+        this.handlers = new ResponseHandler[serverCount];
         this.channels = new ServerChannels(serverCount, settings.messageBytes());
         this.balancer = new LoadBalancer(
                 BalancingPolicies.newSelectors(settings.policy(), settings.clientCount(), settings.seed()),
@@ -111,7 +120,8 @@ public final class LoadBalancingLoop implements AutoCloseable {
 
     private void connect(final int server) {
         final Address address = servers.address(server);
-        final Connection connection = node.connect(address, new ResponseHandler(server));
+        handlers[server] = new ResponseHandler(server);
+        final Connection connection = node.connect(address, handlers[server]);
         channels.bind(server, connection);
         Connections.awaitOpen(node, connection, TIMEOUT);
         poller.onOpen(connection);
@@ -120,6 +130,11 @@ public final class LoadBalancingLoop implements AutoCloseable {
     /** Sets the cache that subsequent requests look up first. */
     public void setCache(final ClientCache newCache) {
         cache = newCache;
+    }
+
+    /** Sets the listener that gets the description of a delivery fault before {@link #finish()} fails. */
+    void setDeliveryFaultListener(final Consumer<String> listener) {
+        deliveryFaultListener = listener;
     }
 
     /** Restarts the schedule and reconnects to killed servers. */
@@ -191,7 +206,7 @@ public final class LoadBalancingLoop implements AutoCloseable {
      * Waits for outstanding responses.
      *
      * @return the results since the previous call.
-     * @throws TransportException if responses do not arrive before the timeout.
+     * @throws TransportException if responses do not arrive before the timeout, or the transport has violated a guarantee.
      */
     public BalancingResult finish() {
         final long drainStartNs = System.nanoTime();
@@ -199,6 +214,7 @@ public final class LoadBalancingLoop implements AutoCloseable {
             final long nowNs = System.nanoTime();
             doWork(nowNs);
             if (nowNs - drainStartNs > TIMEOUT.toNanos()) {
+                checkDelivery();
                 throw new TransportException(
                         RecoveryAction.FAIL_BENCHMARK,
                         "requests are still outstanding " + TIMEOUT.toSeconds() + " s after the last was sent: "
@@ -208,10 +224,26 @@ public final class LoadBalancingLoop implements AutoCloseable {
         scheduleLagNs = servers.scheduleLagNs();
         final double capacityNs =
                 (double) (System.nanoTime() - startNs) * settings.slowdowns().size();
+        checkDelivery();
         synchronized (this) {
             final BalancingResult result = balancer.drainResults();
             utilization = result.workNs() / capacityNs;
             return result;
+        }
+    }
+
+    /** Checks both directions of each open connection. Sequence numbers are per connection, so a hedged request is no duplicate. */
+    private void checkDelivery() {
+        for (final ResponseHandler handler : handlers) {
+            final long endNs = System.nanoTime() + TIMEOUT.toNanos();
+            DeliveryCounts counts = handler.queryDelivery();
+            while (counts.isPending(guarantees) && System.nanoTime() - endNs < 0) {
+                counts = handler.queryDelivery();
+            }
+            counts.violation(guarantees).ifPresent(violation -> {
+                deliveryFaultListener.accept(violation);
+                throw new TransportException(RecoveryAction.FAIL_BENCHMARK, violation);
+            });
         }
     }
 
@@ -265,9 +297,30 @@ public final class LoadBalancingLoop implements AutoCloseable {
     /** Handles the messages from one server. */
     private final class ResponseHandler implements ConnectionHandler {
         private final int server;
+        private final SequenceTracker sequences = new SequenceTracker(); // guarded by the loop
+        private volatile @Nullable DeliveryCounts reported; // set by the delivering thread, cleared by a query
 
         ResponseHandler(final int server) {
             this.server = server;
+        }
+
+        /** Blocks for the server's report. A closed connection owes nothing. */
+        DeliveryCounts queryDelivery() {
+            reported = null;
+            channels.enqueue(server, ServerChannels.QUERY, -1, 0);
+            final long endNs = System.nanoTime() + TIMEOUT.toNanos();
+            do {
+                doWork(System.nanoTime());
+                final DeliveryCounts counts = reported;
+                if (counts != null) {
+                    return counts;
+                }
+                if (channels.connection(server).state() == ConnectionState.CLOSED) {
+                    return DeliveryCounts.NONE;
+                }
+            } while (System.nanoTime() - endNs < 0);
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK, "a server did not respond within " + TIMEOUT.toSeconds() + " s");
         }
 
         @Override
@@ -275,7 +328,11 @@ public final class LoadBalancingLoop implements AutoCloseable {
                 final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
             final long attemptId = ServerChannels.attemptId(buffer, offset);
             synchronized (LoadBalancingLoop.this) {
+                sequences.onMessage(ServerChannels.sequence(buffer, offset));
                 switch (ServerChannels.type(buffer, offset)) {
+                    case ServerChannels.REPORT ->
+                        reported =
+                                ServerChannels.report(buffer, offset).plus(sequences.counts(sequences.nextSequence()));
                     case ServerChannels.RESPONSE -> balancer.onResponse(attemptId, System.nanoTime());
 
                     case ServerChannels.STARTED -> balancer.onStarted(attemptId);

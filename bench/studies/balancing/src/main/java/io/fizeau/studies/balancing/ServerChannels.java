@@ -1,6 +1,7 @@
 package io.fizeau.studies.balancing;
 
 import io.fizeau.bench.common.workload.RandomMessage;
+import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.HeaderScrambler;
 import io.fizeau.core.transport.Connection;
@@ -15,8 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * One side of the connections to several servers, with a shared outbound queue. Any thread may enqueue, because some
  * transports have internal threads; a single thread sends.
  *
- * <p>A message holds the attempt ID, the service time and the type, little-endian and whitened by
- * {@link HeaderScrambler}. The remaining bytes are random.
+ * <p>A message holds the attempt ID, the service time, the type and the connection's sequence number, little-endian
+ * and whitened by {@link HeaderScrambler}. The remaining bytes are random.
  */
 final class ServerChannels {
     /** Client to server: a request. */
@@ -32,13 +33,21 @@ final class ServerChannels {
     /** Server to client: the request was cancelled. */
     static final byte CANCELLED = 5;
 
-    static final int MIN_MESSAGE_BYTES = 2 * Long.BYTES + 1;
+    /** Client to server: asks for a {@link #REPORT}. */
+    static final byte QUERY = 6;
+
+    /** Server to client: the connection's {@link DeliveryCounts}, in place of the attempt ID and the service time. */
+    static final byte REPORT = 7;
+
+    static final int MIN_MESSAGE_BYTES = 3 * Long.BYTES;
 
     private static final int SERVICE_TIME_OFFSET = Long.BYTES;
     private static final int TYPE_OFFSET = 2 * Long.BYTES;
     private static final int QUEUE_CAPACITY = 1 << 18;
 
     private final AtomicReferenceArray<Connection> connections;
+    private final Connection[] numberedConnections; // this and nextSequences are confined to the sending thread
+    private final long[] nextSequences;
     private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final long[] attemptIds = new long[QUEUE_CAPACITY];
@@ -50,12 +59,25 @@ final class ServerChannels {
 
     ServerChannels(final int serverCount, final int messageBytes) {
         this.connections = new AtomicReferenceArray<>(serverCount);
+        this.numberedConnections = new Connection[serverCount];
+        this.nextSequences = new long[serverCount];
         this.randomMessage = new RandomMessage(messageBytes, MIN_MESSAGE_BYTES);
         this.message = randomMessage.buffer();
     }
 
     static byte type(final DirectBuffer buffer, final int offset) {
         return (byte) (buffer.getByte(offset + TYPE_OFFSET) ^ mask(buffer, offset, TYPE_OFFSET));
+    }
+
+    static long sequence(final DirectBuffer buffer, final int offset) {
+        return (buffer.getLong(offset + TYPE_OFFSET, ByteOrder.LITTLE_ENDIAN) ^ mask(buffer, offset, TYPE_OFFSET))
+                >>> Byte.SIZE;
+    }
+
+    static DeliveryCounts report(final DirectBuffer buffer, final int offset) {
+        final long packed = serviceTimeNs(buffer, offset);
+        return new DeliveryCounts(
+                packed >>> Integer.SIZE, Integer.toUnsignedLong((int) packed), ~attemptId(buffer, offset));
     }
 
     static long attemptId(final DirectBuffer buffer, final int offset) {
@@ -98,6 +120,26 @@ final class ServerChannels {
         enqueuedCount++;
     }
 
+    void enqueueReport(final int server, final DeliveryCounts counts) {
+        // The complement differs from every attempt ID, so the whitened header repeats no other.
+        enqueue(server, REPORT, ~counts.reordered(), (counts.lost() << Integer.SIZE) | counts.duplicated());
+    }
+
+    /** Sends the message with the connection's next sequence number. A new connection starts at 0. */
+    private SendStatus sendNumbered(final int server, final Connection connection, final byte type) {
+        if (!connection.equals(numberedConnections[server])) {
+            numberedConnections[server] = connection;
+            nextSequences[server] = 0;
+        }
+        final long word = (nextSequences[server] << Byte.SIZE) | type;
+        message.putLong(TYPE_OFFSET, word ^ mask(message, 0, TYPE_OFFSET), ByteOrder.LITTLE_ENDIAN);
+        final SendStatus status = connection.send(message, 0, message.capacity());
+        if (status == SendStatus.ACCEPTED) {
+            nextSequences[server]++;
+        }
+        return status;
+    }
+
     private synchronized long enqueuedCount() {
         return enqueuedCount;
     }
@@ -123,8 +165,7 @@ final class ServerChannels {
                         SERVICE_TIME_OFFSET,
                         serviceTimesNs[slot] ^ mask(message, 0, SERVICE_TIME_OFFSET),
                         ByteOrder.LITTLE_ENDIAN);
-                message.putByte(TYPE_OFFSET, (byte) (types[slot] ^ mask(message, 0, TYPE_OFFSET)));
-                if (connection.send(message, 0, message.capacity()) == SendStatus.BACK_PRESSURED) {
+                if (sendNumbered(servers[slot], connection, types[slot]) == SendStatus.BACK_PRESSURED) {
                     break;
                 }
                 randomMessage.refresh();

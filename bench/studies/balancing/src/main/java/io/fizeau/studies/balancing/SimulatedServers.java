@@ -2,6 +2,7 @@ package io.fizeau.studies.balancing;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.settings.JvmNotes;
+import io.fizeau.bench.protocol.SequenceTracker;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.CloseReason;
@@ -134,6 +135,7 @@ final class SimulatedServers implements ServerPool {
         private final int index;
         private final double slowdown;
         private final ServerQueue queue = new ServerQueue(this); // guarded by this
+        private final SequenceTracker sequences = new SequenceTracker(); // guarded by this
         private volatile boolean isKillRequested;
 
         SimulatedServer(final int index, final double slowdown) {
@@ -143,6 +145,9 @@ final class SimulatedServers implements ServerPool {
 
         @Override
         public void onOpen(final Connection connection) {
+            synchronized (this) {
+                sequences.reset();
+            }
             channels.bind(index, connection);
             poller.onOpen(connection);
         }
@@ -152,7 +157,10 @@ final class SimulatedServers implements ServerPool {
                 final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
             final byte type = ServerChannels.type(buffer, offset);
             final long attemptId = ServerChannels.attemptId(buffer, offset);
-            if (type != ServerChannels.CANCEL) {
+            sequences.onMessage(ServerChannels.sequence(buffer, offset));
+            if (type == ServerChannels.QUERY) {
+                channels.enqueueReport(index, sequences.counts(sequences.nextSequence()));
+            } else if (type != ServerChannels.CANCEL) {
                 final long serviceNs = (long) (ServerChannels.serviceTimeNs(buffer, offset) * slowdown);
                 queue.add(attemptId, type == ServerChannels.TIED_REQUEST, serviceNs, System.nanoTime());
             } else if (queue.cancel(attemptId)) {

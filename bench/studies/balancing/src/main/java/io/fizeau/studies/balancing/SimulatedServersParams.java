@@ -15,6 +15,7 @@ import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.SendMode;
+import io.fizeau.results.run.ForkFinding;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -111,6 +112,7 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
         report.putAll(loop.serverNotes());
         report.put("clientWaits", loop.idleMode().name().toLowerCase(Locale.ROOT));
         report.write();
+        loop.setDeliveryFaultListener(description -> report.add(ForkFinding.deliveryFault(description)));
         placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));
     }
 

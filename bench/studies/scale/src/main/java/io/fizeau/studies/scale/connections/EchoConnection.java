@@ -61,7 +61,9 @@ final class EchoConnection extends LoadConnection {
             isInFlight = true;
             SendStatus status = send();
             while (status != SendStatus.ACCEPTED) {
+                isInFlight = false; // a timeout must not take a rejected message for a lost one
                 controlChannel().onNotAccepted(status, recorder.responseCount());
+                isInFlight = true;
                 status = send();
             }
         } finally {
@@ -69,6 +71,12 @@ final class EchoConnection extends LoadConnection {
                 lock.unlock();
             }
         }
+    }
+
+    /** Blocks for a probe, and returns whether the server responds to it but not to the message in flight. */
+    boolean hasLostMessage() {
+        final long awaitedSequence = sequence;
+        return !isSendPending && controlChannel().probe() && isInFlight && sequence == awaitedSequence;
     }
 
     @Override

@@ -60,6 +60,7 @@ final class EchoWorker {
             final EchoConnection connection = new EchoConnection(
                     context, phaseState, recorders.get(connections.size() % recorders.size()), sharedMessage);
             connection.connect(DeliveryThread.LOOP);
+            connection.controlChannel().setLossProbe(this::probeLoss);
             connections.add(connection);
             context.pollNodePeriodically(connections.size());
         }
@@ -126,7 +127,7 @@ final class EchoWorker {
             } else {
                 if (System.nanoTime() - startNs > context.settings().timeoutNs()) {
                     throw firstControlChannel()
-                            .failure("not all of " + connections.size()
+                            .timeoutFailure("not all of " + connections.size()
                                     + " connections received their last response within "
                                     + TimeUnit.NANOSECONDS.toMillis(
                                             context.settings().timeoutNs()) + " ms");
@@ -134,6 +135,16 @@ final class EchoWorker {
                 doWork();
             }
         }
+    }
+
+    /** Probes only one stalled connection, because each probe of a server that hangs takes seconds. */
+    private long probeLoss() {
+        for (final EchoConnection connection : connections) {
+            if (connection.isInFlight) {
+                return connection.hasLostMessage() ? 1 : 0;
+            }
+        }
+        return 0;
     }
 
     /** Returns the number of corrupt messages that the server received in this phase. */

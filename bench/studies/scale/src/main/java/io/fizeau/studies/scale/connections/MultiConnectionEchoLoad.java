@@ -3,6 +3,7 @@ package io.fizeau.studies.scale.connections;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.PhaseCounts;
+import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
@@ -148,7 +149,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
     /**
      * Fetches the server's counters, and returns the message counters of the phase. Call it after {@link #finish}.
      *
-     * @throws TransportException if a message was corrupt or the server does not respond.
+     * @throws TransportException if a message was corrupt or duplicated, or the server does not respond.
      */
     public PhaseCounts counts() {
         final AtomicLong serverCorruptCount = new AtomicLong();
@@ -161,7 +162,10 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
                             + " had a wrong length or content at the client or the server, over " + connectionCount
                             + " connections");
         }
-        return new PhaseCounts(responseCount(), responseCount(), sum(recorder -> recorder.staleCount), 0);
+        // Every request has had its response, so any other response is a duplicate, or the echo of one.
+        final long staleCount = sum(recorder -> recorder.staleCount);
+        workers.get(0).firstControlChannel().checkDelivery(new DeliveryCounts(0, staleCount, 0));
+        return new PhaseCounts(responseCount(), responseCount(), staleCount, 0);
     }
 
     /** Returns and resets the round-trip times of the phase. */

@@ -4,6 +4,7 @@ import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.PacedSender;
 import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.bench.fork.load.StandingQueue;
+import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.core.transport.Delivery;
 import java.util.BitSet;
 import java.util.Optional;
@@ -112,8 +113,8 @@ final class BadSubscriber extends Subscriber {
 
     /** A reliable transport owes nothing to a peer that it has disconnected. */
     @Override
-    synchronized boolean isConsistent(final long messageCount) {
-        return disconnectCount > 0 || super.isConsistent(messageCount);
+    synchronized DeliveryCounts delivery(final long messageCount) {
+        return disconnectCount > 0 ? DeliveryCounts.NONE : super.delivery(messageCount);
     }
 
     /** Ends the measurement of its rate, because it may run out of messages once the publisher has stopped. */

@@ -8,14 +8,14 @@ import io.fizeau.bench.fork.load.PacedSink;
 import io.fizeau.bench.fork.load.PhaseReport;
 import io.fizeau.bench.fork.load.ScheduledLoad;
 import io.fizeau.bench.fork.load.ServerProgress;
+import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
-import io.fizeau.core.transport.Guarantee;
-import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.SendStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.CompilerControl;
@@ -162,18 +162,23 @@ public final class FanOutLoad implements AutoCloseable {
         phase.closeBy(nowNs + deadlineNs);
         unsentCount = sender.finish(endNs, phase.closeNs());
         awaitComplete(sender.accepted(), phase.closeNs());
-        discard();
+        closeAndDrain();
     }
 
-    /** Ends the phase without waiting for the deadline, and drains the buffers. */
+    /** Ends the phase without waiting for the deadline, drains the buffers, and checks the delivery. */
     public void discard() {
+        closeAndDrain();
+        checkDelivery(connections.subscribers());
+    }
+
+    private void closeAndDrain() {
         phase.closeBy(System.nanoTime());
         connections.drain();
     }
 
-    /** Returns the results of the phase. Call it once after {@link #finish()}. Makes one control round trip. */
+    /** Checks the delivery, and returns the results of the phase. Call it once after {@link #finish()}. Makes one control round trip. */
     public FanOutReport report() {
-        final ServerProgress server = connections.publisher().requestProgress();
+        final ServerProgress server = checkDelivery(connections.subscribers());
         final PhaseReport lastCopy = tracker.reportLastCopies(unsentCount, server.corrupt(), durationNs);
         final long scheduledCount = lastCopy.counts().scheduled();
         final boolean hasBacklog = FanOutTrial.hasBacklog(lastCopy.standingQueueFraction());
@@ -184,25 +189,44 @@ public final class FanOutLoad implements AutoCloseable {
                 tracker.missingCopyCount(scheduledCount),
                 server.received(),
                 hasBacklog ? backloggedPerSecond : tracker.completeCount() * NS_PER_SECOND / durationNs,
-                connections.bad().map(bad -> bad.report(sender, server.received())),
-                deliveryFault(server.received(), server.corrupt()));
+                connections.bad().map(bad -> bad.report(sender, server.received())));
     }
 
-    /** Checks a drained phase. Without ordering, a marker can overtake copies, so their absence proves nothing. */
-    private Optional<String> deliveryFault(final long messageCount, final long serverCorruptCount) {
-        final long corruptCount = serverCorruptCount + tracker.corruptCount();
-        if (corruptCount > 0) {
-            return Optional.of(
-                    "the transport corrupts messages: " + corruptCount + " arrived with a wrong length or content");
+    /** Checks both hops of a drained phase, and returns the server's counters. Waits for messages that a marker has overtaken. */
+    private ServerProgress checkDelivery(final List<Subscriber> receivers) {
+        long missingCount = 0;
+        long lastProgressNs = System.nanoTime();
+        while (true) {
+            final ServerProgress server = connections.publisher().requestProgress();
+            final DeliveryCounts counts = delivery(server, receivers);
+            if (counts.lost() != missingCount) {
+                missingCount = counts.lost();
+                lastProgressNs = System.nanoTime();
+            }
+            if (!counts.isPending(context.settings().guarantees())
+                    || System.nanoTime() - lastProgressNs > context.settings().timeoutNs()) {
+                connections.publisher().checkDelivery(counts);
+                return server;
+            }
+            connections.pollAll();
         }
-        final Guarantees guarantees = context.settings().guarantees();
-        final long faultyCount = connections.subscribers().stream()
-                .filter(subscriber -> !subscriber.isConsistent(messageCount))
-                .count();
-        return guarantees.has(Guarantee.RELIABLE) && guarantees.has(Guarantee.ORDERED) && faultyCount > 0
-                ? Optional.of("the transport guarantees delivery, but " + faultyCount
-                        + " subscribers did not get each of " + messageCount + " messages once and in order")
-                : Optional.empty();
+    }
+
+    private DeliveryCounts delivery(final ServerProgress server, final List<Subscriber> receivers) {
+        final long corruptCount = server.corrupt() + tracker.corruptCount();
+        if (corruptCount > 0) {
+            throw connections
+                    .publisher()
+                    .deliveryFailure("the transport corrupts messages: " + corruptCount
+                            + " arrived with a wrong length or content");
+        }
+        final DeliveryCounts atServer = server.delivery(sender.accepted());
+        if (atServer.violation(context.settings().guarantees()).isPresent()) {
+            return atServer; // each subscriber would count the same fault again
+        }
+        return receivers.stream()
+                .map(receiver -> receiver.delivery(sender.accepted() - server.expired()))
+                .reduce(DeliveryCounts.NONE, DeliveryCounts::plus);
     }
 
     /**
@@ -217,17 +241,7 @@ public final class FanOutLoad implements AutoCloseable {
             sender.sendNow();
             connections.drain();
         }
-        finishVerification();
-    }
-
-    private void finishVerification() {
         discard();
-        deliveryFault(
-                        sender.accepted(),
-                        connections.publisher().requestProgress().corrupt())
-                .ifPresent(fault -> {
-                    throw connections.publisher().deliveryFailure(fault);
-                });
     }
 
     /** Sends messages that the server only consumes, and blocks until it has. */
@@ -240,7 +254,7 @@ public final class FanOutLoad implements AutoCloseable {
         for (int i = 0; i < messageCount; i++) {
             sender.sendNow();
         }
-        connections.publisher().requestProgress();
+        checkDelivery(List.of());
     }
 
     /** Polls all nodes between two phases. */
@@ -370,8 +384,13 @@ public final class FanOutLoad implements AutoCloseable {
         }
 
         @Override
+        public void checkLoss() {
+            discard();
+        }
+
+        @Override
         public void finish() {
-            finishVerification();
+            discard();
         }
     }
 }

@@ -6,7 +6,7 @@ import io.fizeau.bench.fork.load.PhaseReport;
 import java.util.Optional;
 
 /**
- * The results of one phase of a fan-out. Only {@code bad} and {@code deliveryFault} cover the bad subscriber.
+ * The results of one phase of a fan-out. Only {@code bad} covers the bad subscriber.
  *
  * @param lastCopy the latencies to the last subscriber, which take the place of an open loop's response times.
  * @param counts the message counters. A message is lost if any subscriber lacks it.
@@ -15,7 +15,6 @@ import java.util.Optional;
  * @param forwarded the number of messages that the server fanned out.
  * @param deliveredPerSecond the rate at which messages reached all subscribers; with a backlog, from the time that it began,
  *     and NaN if that time was too short.
- * @param deliveryFault how the transport violated its guarantees, if it did.
  */
 public record FanOutReport(
         PhaseReport lastCopy,
@@ -24,5 +23,4 @@ public record FanOutReport(
         long missingCopies,
         long forwarded,
         double deliveredPerSecond,
-        Optional<BadSubscriberReport> bad,
-        Optional<String> deliveryFault) {}
+        Optional<BadSubscriberReport> bad) {}

@@ -15,7 +15,6 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.metric.Saturation;
-import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.studies.scale.connections.MultiConnectionParams;
 import io.fizeau.transports.link.ImpairedHop;
@@ -121,7 +120,6 @@ public final class FanOutTrial extends Trial {
         fixture.stopMeters();
         final FanOutReport report = load.report();
         fixture.meters().recountServerMessages();
-        report.deliveryFault().map(ForkFinding::deliveryFault).ifPresent(fixture.notes()::add);
         final List<SecondaryMetric> costs = fixture.report(report.counts().accepted(), Double.NaN);
         final Optional<BadSubscriberEffect> effect = report.bad()
                 .map(bad -> BadSubscriberEffect.of(params, fixture.transport().guarantees(), report, bad, costs));

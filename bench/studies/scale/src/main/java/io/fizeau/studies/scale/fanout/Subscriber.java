@@ -6,7 +6,9 @@ import io.fizeau.bench.fork.load.DeliveryThread;
 import io.fizeau.bench.fork.load.LoadConnection;
 import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.bench.protocol.ControlFrameType;
+import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.SequenceTracker;
 import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
@@ -33,10 +35,7 @@ abstract class Subscriber extends LoadConnection {
     private volatile long markerId; // written by the delivering thread
 
     private @Nullable DeliveryLog deliveries; // this and the following fields are guarded by this
-    private long receivedCount;
-    private long nextSequence;
-
-    private long outOfOrderCount;
+    private final SequenceTracker sequences = new SequenceTracker();
 
     Subscriber(final ClientContext context, final FanOutPhase phase, final CopyTracker tracker) {
         super(context);
@@ -88,10 +87,7 @@ abstract class Subscriber extends LoadConnection {
 
     /** Starts a phase. */
     synchronized void reset() {
-        receivedCount = 0;
-        nextSequence = 0;
-
-        outOfOrderCount = 0;
+        sequences.reset();
     }
 
     final synchronized void logDeliveriesInto(final DeliveryLog log) {
@@ -117,9 +113,7 @@ abstract class Subscriber extends LoadConnection {
             return Delivery.RETRY;
         }
         onArrival(sequence);
-        outOfOrderCount += sequence < nextSequence ? 1 : 0;
-        nextSequence = Math.max(nextSequence, sequence + 1);
-        receivedCount++;
+        sequences.onMessage(sequence);
         if (deliveries != null) {
             deliveries.record(intendedNs, nowNs);
         }
@@ -146,11 +140,12 @@ abstract class Subscriber extends LoadConnection {
 
     /** Returns the number of copies in this phase. */
     final synchronized long receivedCount() {
-        return receivedCount;
+        return sequences.arrivalCount();
     }
 
-    /** Returns whether it has each of the first {@code messageCount} messages once and in order. */
-    synchronized boolean isConsistent(final long messageCount) {
-        return outOfOrderCount == 0 && (isDroppable() || receivedCount == messageCount);
+    /** Returns the deviations for which the transport is responsible, given the number of forwarded messages. */
+    synchronized DeliveryCounts delivery(final long messageCount) {
+        final DeliveryCounts counts = sequences.counts(messageCount);
+        return isDroppable() ? counts.withoutLoss() : counts;
     }
 }

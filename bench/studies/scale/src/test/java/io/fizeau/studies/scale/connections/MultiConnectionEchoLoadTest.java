@@ -136,7 +136,7 @@ class MultiConnectionEchoLoadTest {
     }
 
     @Test
-    void shouldCountAndDiscardDuplicateResponse() {
+    void shouldFailOnADuplicateResponse() {
         try (LoadFixture rig = LoadFixture.withEchoServer(Fault.DUPLICATE);
                 MultiConnectionEchoLoad load =
                         new MultiConnectionEchoLoad(List.of(rig.clientContext(ThreadingMode.CALLER)), Thread::new)) {
@@ -144,7 +144,7 @@ class MultiConnectionEchoLoadTest {
             load.start();
             load.advance(MESSAGES);
             load.finish();
-            assertThat(load.counts().outOfOrder()).isPositive();
+            assertThatThrownBy(load::counts).hasMessageContaining("but duplicated");
         }
     }
 

@@ -9,6 +9,7 @@ import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.tck.faulty.Fault;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.transports.link.ImpairedHop;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -69,12 +70,11 @@ class FanOutLoadIT {
 
     @Test
     void shouldCountLostCopiesAsTheDeadline() {
-        try (LoadFixture fixture = LoadFixture.withEchoServer(Fault.DROP);
+        try (LoadFixture fixture = LoadFixture.withEchoServer(Fault.DROP).without(Guarantee.RELIABLE);
                 FanOutLoad load = load(fixture, ThreadingMode.CALLER, "none")) {
             FanOutReport report = runPhase(load);
 
             assertThat(report.counts().lost()).isPositive();
-            assertThat(report.deliveryFault()).get().asString().contains("once and in order");
             assertThat(report.missingCopies())
                     .isBetween(report.counts().lost(), report.counts().lost() * SUBSCRIBERS);
             assertThat(report.lastCopy().responseTime().count())
