@@ -76,6 +76,23 @@ public final class FrameWriter extends GrowableBuffer {
         return true;
     }
 
+    /**
+     * Returns the length prefix of a message that the caller writes from its own buffer. This writer must be empty and have
+     * {@linkplain #grow room} for the message. Call {@link #appendRemainder} after the write.
+     */
+    public ByteBuffer prefix(final int length) {
+        view.putInt(0, length, ByteOrder.LITTLE_ENDIAN);
+        return bytes.limit(headerBytes).position(0);
+    }
+
+    /** Buffers what remains of that prefix and message, after so many of their bytes were written. */
+    public void appendRemainder(final DirectBuffer source, final int offset, final int length, final int writtenBytes) {
+        final int skippedBytes = Math.max(0, writtenBytes - headerBytes);
+        view.putBytes(headerBytes + skippedBytes, source, offset + skippedBytes, length - skippedBytes);
+        tail = headerBytes + length;
+        onWritten(writtenBytes);
+    }
+
     /** Appends bytes without a length prefix, such as the connection preface. */
     public void appendRaw(final byte[] source) {
         reserve(source.length);

@@ -24,6 +24,9 @@ final class NioSender extends StreamSender {
         void onStalled(boolean isStalled);
     }
 
+    /** Copying a shorter message costs no more than a gathering write adds. */
+    private static final int MIN_GATHERED_BYTES = 16 << 10;
+
     private final ConnectionChannel channel;
     private final ConnectionLifecycle lifecycle;
     private final WriteStallListener stallListener;
@@ -31,6 +34,7 @@ final class NioSender extends StreamSender {
     private final FrameWriter writer;
     private final int maxMessageBytes;
     private final boolean isBatching;
+    private final int minGatheredBytes;
 
     private volatile boolean isStalled; // writes guarded by lock
     private boolean isShuttingDown; // guarded by lock; rejects further sends
@@ -51,6 +55,7 @@ final class NioSender extends StreamSender {
         this.rejectionHandler = rejectionHandler;
         this.maxMessageBytes = stack.maxMessageBytes();
         this.isBatching = stack.batchBytes() > 0;
+        this.minGatheredBytes = Math.max(MIN_GATHERED_BYTES, stack.batchBytes() / 2); // such a message fills a batch
     }
 
     /** Returns whether a partial write has left bytes to retry. */
@@ -97,7 +102,7 @@ final class NioSender extends StreamSender {
         if (length > maxMessageBytes) {
             return SendStatus.TOO_LONG;
         }
-        if (isBatching) {
+        if (isBatching && length < minGatheredBytes) {
             return writer.append(buffer, offset, length)
                     ? SendStatus.ACCEPTED
                     : ensureCapacityAndAppend(buffer, offset, length);
@@ -108,14 +113,31 @@ final class NioSender extends StreamSender {
         if (isBroken()) {
             return SendStatus.CLOSED;
         }
-        if (!writer.append(buffer, offset, length)) {
-            if (!writer.grow(length)) {
-                return SendStatus.BACK_PRESSURED; // the memory budget is exhausted for now
-            }
+        if (!writer.grow(length)) {
+            return SendStatus.BACK_PRESSURED; // the memory budget is exhausted for now
+        }
+        if (length < minGatheredBytes || !writeWithoutCopy(buffer, offset, length)) {
             writer.append(buffer, offset, length);
         }
         write();
         return SendStatus.ACCEPTED;
+    }
+
+    /** Writes from the caller's buffer, and buffers only what the socket refuses. Returns false if the channel or the buffer does not allow that. */
+    private boolean writeWithoutCopy(final DirectBuffer buffer, final int offset, final int length) {
+        if (!(channel instanceof ChannelFactory.PlainChannel plain)) {
+            return false;
+        }
+        final SourceView view = SourceView.of(buffer, offset, length);
+        if (view == null) {
+            return false;
+        }
+        try {
+            writer.appendRemainder(buffer, offset, length, view.write(plain.socket(), writer.prefix(length)));
+        } catch (final IOException e) {
+            onBroken(e);
+        }
+        return true;
     }
 
     private SendStatus ensureCapacityAndAppend(final DirectBuffer buffer, final int offset, final int length) {

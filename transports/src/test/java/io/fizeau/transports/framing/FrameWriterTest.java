@@ -23,6 +23,18 @@ class FrameWriterTest {
         assertThat(bytesOf(writer.unwritten())).containsExactly(3, 0, 0, 0, 7, 8, 9);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 4, 5, 7})
+    void shouldBufferWhatAGatheringWriteLeft(final int writtenBytes) {
+        final FrameWriter writer = FrameWriter.direct(0);
+        source.putBytes(10, new byte[] {7, 8, 9});
+        writer.grow(3);
+        assertThat(bytesOf(writer.prefix(3))).containsExactly(3, 0, 0, 0);
+        writer.appendRemainder(source, 10, 3, writtenBytes);
+        assertThat(bytesOf(writer.unwritten()))
+                .isEqualTo(Arrays.copyOfRange(new byte[] {3, 0, 0, 0, 7, 8, 9}, writtenBytes, 7));
+    }
+
     @Test
     void shouldNotAllocateBeforeFirstMessage() {
         assertThat(FrameWriter.direct(BATCH_BYTES).append(source, 0, 0)).isFalse();
