@@ -19,19 +19,33 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection over one channel. Each message is one {@link ByteBuf} with a four-byte length prefix. The handler reads the
- * decoded frame in place.
+ * A connection over one channel. Each message has a four-byte length prefix, and the short messages of a batch share one
+ * {@link ByteBuf}. The handler reads the decoded frame in place.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed operation reaches exceptionCaught or channelInactive
 final class NettyConnection extends LoopConnection {
     private static final int PREFIX_BYTES = Integer.BYTES;
 
+    /** A longer message is cheaper in a buffer of its own than copied twice. */
+    private static final int MAX_COALESCED_MESSAGE_BYTES = 2 << 10;
+
+    /** The channel's water marks count only written buffers, so a larger batch takes several. */
+    private static final int MAX_COALESCED_BYTES = 16 << 10;
+
     private final Channel channel;
     private final @Nullable ChannelListener listener;
+    private final boolean isBatching;
+
+    /** Not pooled, because a thread that closes could not safely release it during a send. */
+    private final ExpandableArrayBuffer coalesced = new ExpandableArrayBuffer(0);
+
+    private int coalescedBytes; // sending thread only
     private volatile boolean isOutputShut; // written by the sending thread
     private volatile boolean isInputShut; // written by the event loop
     private volatile boolean hasWritesFromOtherThread; // set by that thread, cleared by the event loop
@@ -52,6 +66,7 @@ final class NettyConnection extends LoopConnection {
         super(node, remoteAddress, handler, listener != null);
         this.channel = channel;
         this.listener = listener;
+        this.isBatching = node.settings().batchBytes() > 0;
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.pipeline()
                 .addLast(
@@ -70,8 +85,36 @@ final class NettyConnection extends LoopConnection {
 
     @Override
     protected void append(final DirectBuffer buffer, final int offset, final int length) {
-        final ByteBuf frame =
-                copyTo(channel.alloc().ioBuffer(PREFIX_BYTES + length).writeInt(length), buffer, offset, length);
+        if (length > MAX_COALESCED_MESSAGE_BYTES || !mayCoalesce()) {
+            writeCoalesced();
+            writeBuffer(
+                    copyTo(channel.alloc().ioBuffer(PREFIX_BYTES + length).writeInt(length), buffer, offset, length));
+            return;
+        }
+        coalesced.putInt(coalescedBytes, length, ByteOrder.BIG_ENDIAN);
+        coalesced.putBytes(coalescedBytes + PREFIX_BYTES, buffer, offset, length);
+        coalescedBytes += PREFIX_BYTES + length;
+        if (coalescedBytes >= MAX_COALESCED_BYTES) {
+            writeCoalesced();
+        }
+    }
+
+    /** Netty's own thread flushes the sends of its callbacks later, when another thread may be sending. */
+    private boolean mayCoalesce() {
+        return isBatching
+                && (threadingMode() == ThreadingMode.CALLER
+                        || !channel.eventLoop().inEventLoop());
+    }
+
+    private void writeCoalesced() {
+        final int length = coalescedBytes;
+        if (length > 0) {
+            coalescedBytes = 0;
+            writeBuffer(copyTo(channel.alloc().ioBuffer(length), coalesced, 0, length));
+        }
+    }
+
+    private void writeBuffer(final ByteBuf frame) {
         if (threadingMode() == ThreadingMode.CALLER) {
             channel.write(frame, channel.voidPromise());
         } else {
@@ -99,6 +142,7 @@ final class NettyConnection extends LoopConnection {
 
     @Override
     protected void transmit() {
+        writeCoalesced();
         channel.flush();
     }
 
@@ -124,6 +168,7 @@ final class NettyConnection extends LoopConnection {
     protected SendStatus halfClose() {
         if (!isOutputShut && lifecycle.isOpen() && channel.isActive()) {
             isOutputShut = true;
+            writeCoalesced();
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
                     .addListener(written -> ((DuplexChannel) channel).shutdownOutput());
         }
@@ -136,6 +181,9 @@ final class NettyConnection extends LoopConnection {
 
     @Override
     protected void closeChannel() {
+        if (threadingMode() == ThreadingMode.CALLER) {
+            writeCoalesced();
+        }
         if (closeReason() == CloseReason.PEER_CLOSED && !isOutputShut) {
             // The peer has only half-closed, and still reads the responses.
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
