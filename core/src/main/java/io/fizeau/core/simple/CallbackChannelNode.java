@@ -13,6 +13,7 @@ import io.fizeau.core.transport.OwnerThread;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.core.transport.ThreadRole;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -132,6 +133,13 @@ final class CallbackChannelNode extends CallbackNode {
         public SendStatus shutdownOutput() {
             synchronized (writer) {
                 return lifecycle.isOpen() ? writer.shutdownOutput(receivedCount.get()) : lifecycle.notOpenStatus();
+            }
+        }
+
+        @Override
+        public Map<String, Long> counters() {
+            synchronized (writer) {
+                return writer.counters();
             }
         }
 

@@ -1,13 +1,13 @@
 package io.fizeau.core.simple;
 
+import io.fizeau.core.connection.SendBatch;
 import io.fizeau.core.transport.SendStatus;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /** The sending side of a {@link MessageChannel}: batching, back pressure and graceful close. Not thread-safe. */
 final class ChannelWriter {
-    /** The assumed framing of a message, which counts towards the batch size. */
-    private static final int FRAMING_BYTES = Integer.BYTES;
 
     /**
      * A channel has no half-close, so a graceful close waits until nothing has arrived for this long. Closing a socket with
@@ -16,10 +16,10 @@ final class ChannelWriter {
     private static final long QUIET_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final MessageChannel channel;
-    private final int batchBytes;
+    private final SendBatch batch;
 
     // Written by the sending thread.
-    private int unflushedBytes;
+
     private boolean isStalled;
     private boolean isBroken;
     private long lastReceivedCount = -1;
@@ -28,7 +28,7 @@ final class ChannelWriter {
     /** Creates a writer that flushes before a batch exceeds {@code batchBytes}, so after each message if that is 0. */
     ChannelWriter(final MessageChannel channel, final int batchBytes) {
         this.channel = channel;
-        this.batchBytes = batchBytes;
+        this.batch = new SendBatch(batchBytes);
     }
 
     SendStatus send(final DirectBuffer message, final int offset, final int length) {
@@ -37,13 +37,14 @@ final class ChannelWriter {
         }
         try {
             if (!channel.offer(message, offset, length)) {
+                batch.end();
                 flushChannel();
                 if (!channel.offer(message, offset, length)) {
                     return SendStatus.BACK_PRESSURED;
                 }
             }
-            unflushedBytes += length + FRAMING_BYTES;
-            if (unflushedBytes + length + FRAMING_BYTES > batchBytes) {
+            if (batch.add(length)) {
+                batch.end();
                 flushChannel();
             }
             return SendStatus.ACCEPTED;
@@ -80,7 +81,11 @@ final class ChannelWriter {
     }
 
     boolean hasUnflushed() {
-        return isStalled || unflushedBytes > 0;
+        return isStalled || !batch.isEmpty();
+    }
+
+    Map<String, Long> counters() {
+        return batch.counters();
     }
 
     /** Returns whether the last flush left something unwritten. */
@@ -92,11 +97,11 @@ final class ChannelWriter {
     void close() {
         isBroken = true;
         isStalled = false;
-        unflushedBytes = 0;
+        batch.clear();
     }
 
     private void flushChannel() throws Exception {
-        unflushedBytes = 0;
+        batch.clear();
         isStalled = !channel.flush();
     }
 

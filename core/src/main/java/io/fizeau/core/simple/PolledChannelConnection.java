@@ -7,6 +7,7 @@ import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -114,6 +115,11 @@ final class PolledChannelConnection extends BaseConnection implements ChannelSin
         } finally {
             node.leave(isOutermost);
         }
+    }
+
+    @Override
+    public Map<String, Long> counters() {
+        return writer.counters();
     }
 
     @Override

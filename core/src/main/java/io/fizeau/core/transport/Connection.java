@@ -24,6 +24,12 @@ public interface Connection extends AutoCloseable {
     /** The name in {@link #counters()} of the packets that were sent again. */
     String RETRANSMISSIONS = "retransmissions";
 
+    /** The name in {@link #counters()} of the flushes that a full batch or back pressure has caused. */
+    String BATCHES = "batches";
+
+    /** The name in {@link #counters()} of the bytes in those flushes. A result reports if their mean is far below the batch size. */
+    String BATCHED_BYTES = "batchedBytes";
+
     /**
      * Offers one message for sending. The message is either accepted whole or not at all. The caller keeps ownership of
      * the buffer and may reuse it on return, because the transport copies any bytes that it still needs.

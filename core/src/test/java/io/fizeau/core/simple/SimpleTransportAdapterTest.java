@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.ProtocolException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -72,6 +73,8 @@ class SimpleTransportAdapterTest {
             connection.flush();
             connection.flush();
             assertThat(channel.flushCount).isEqualTo(3);
+            assertThat(connection.counters())
+                    .isEqualTo(Map.of(Connection.BATCHES, 2L, Connection.BATCHED_BYTES, 2_000L));
         }
     }
 

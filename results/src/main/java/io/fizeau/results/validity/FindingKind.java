@@ -29,6 +29,9 @@ public record FindingKind(String name, FindingCategory category) {
     /** A process ran without something that the transport uses by default, such as a native library. */
     public static final FindingKind FALLBACK = new FindingKind("FALLBACK", FindingCategory.SETUP);
 
+    /** Back pressure kept the flushes far below the batch size. */
+    public static final FindingKind SHORT_BATCHES = new FindingKind("SHORT_BATCHES", FindingCategory.SETUP);
+
     /** Forks failed, are unreadable or did not run. */
     public static final FindingKind FORKS_MISSING = new FindingKind("FORKS_MISSING", FindingCategory.FORKS);
 

@@ -1,5 +1,6 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
@@ -56,9 +57,13 @@ final class ValidityRules {
             HostRules::cappedBuffers,
             ValidityRules::checkTimeSlicing,
             ValidityRules::checkWarmUp,
+            exceptJars(ValidityRules::checkBatches),
             ValidityRules::checkFallbacks);
 
     private static final String NO_STEADY_STATE = "no steady state, because {reason}: ";
+
+    /** Whole messages always fill more than half of a batch. */
+    private static final double MIN_BATCH_FILL = 1.0 / 3;
 
     private ValidityRules() {}
 
@@ -109,6 +114,22 @@ final class ValidityRules {
             }
         });
         return findings.stream();
+    }
+
+    private static Stream<Finding> checkBatches(final Run run, final Row row) {
+        final double flushedBytes = ForkMetrics.summarize(
+                        row,
+                        fork -> ForkMetrics.count(fork, "transport:batchedBytes")
+                                / ForkMetrics.count(fork, "transport:batches"))
+                .median();
+        final double batchBytes = RowMetrics.value(row, Metrics.BATCH_SIZE).value();
+        return flushedBytes < MIN_BATCH_FILL * batchBytes
+                ? Stream.of(Finding.warning(
+                        FindingKind.SHORT_BATCHES,
+                        "{flushed} per flush, not the batch of {batch}: the transport's window or queue takes no more",
+                        NumberFormats.bytes(Math.round(flushedBytes)),
+                        NumberFormats.bytes(Math.round(batchBytes))))
+                : Stream.empty();
     }
 
     private static Stream<Finding> checkFallbacks(final Run run, final Row row) {

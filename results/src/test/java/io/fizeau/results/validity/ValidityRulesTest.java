@@ -37,6 +37,22 @@ class ValidityRulesTest {
         assertThat(firstRowValidity()).isEqualTo(new Validity(List.of()));
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, 4570, true", "10, 41000, false", "0, 0, false"})
+    void shouldReportFlushesFarBelowTheBatchSize(double batches, double bytes, boolean isReported) {
+        builder.customMetrics(
+                        0,
+                        "ThroughputBenchmark.oneWay",
+                        Map.of("transport", "tcp-nio", "messageBytes", "32"),
+                        1e6,
+                        Map.of("transport:batches", batches, "transport:batchedBytes", bytes))
+                .note("clientBatchBytes", "8192");
+        assertThat(firstRowValidity().findings())
+                .filteredOn(finding -> finding.kind().equals(FindingKind.SHORT_BATCHES))
+                .hasSize(isReported ? 1 : 0)
+                .allMatch(finding -> finding.text().startsWith("457 B per flush, not the batch of 8 KiB"));
+    }
+
     @Test
     void shouldNameFailedForksWithTheirReasonsOnce() {
         builder.closed(0, "tcp-nio", 8000)

@@ -2,11 +2,13 @@ package io.fizeau.plugins.loop;
 
 import io.fizeau.core.address.Address;
 import io.fizeau.core.callback.CallbackConnection;
+import io.fizeau.core.connection.SendBatch;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.ConnectionState;
 import io.fizeau.core.transport.SendStatus;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -21,11 +23,9 @@ public abstract class LoopConnection extends CallbackConnection {
     /** The driver of the node's event loop. */
     protected final LoopDriver driver;
 
-    private final int batchBytes;
+    private final SendBatch batch;
     private final UnsafeBuffer inbound = new UnsafeBuffer(0, 0); // event loop only
     private final UnsafeBuffer outbound = new UnsafeBuffer(0, 0); // sending thread only
-
-    private int untransmittedBytes; // sending thread only
 
     /** Creates a connection; register it with {@link LoopNode#add}. */
     protected LoopConnection(
@@ -35,7 +35,7 @@ public abstract class LoopConnection extends CallbackConnection {
             final boolean isAccepted) {
         super(node, remoteAddress, node.settings().maxMessageBytes(), handler, isAccepted);
         this.driver = node.driver();
-        this.batchBytes = node.settings().batchBytes();
+        this.batch = new SendBatch(node.settings().batchBytes());
     }
 
     /** Returns {@code ACCEPTED} if the library can take a message now, otherwise {@code BACK_PRESSURED} or {@code CLOSED}. */
@@ -60,8 +60,9 @@ public abstract class LoopConnection extends CallbackConnection {
     protected final SendStatus write(final DirectBuffer buffer, final int offset, final int length) {
         driver.checkThread();
         SendStatus status = writability();
-        if (status == SendStatus.BACK_PRESSURED) {
-            transmitBatch();
+        if (status == SendStatus.BACK_PRESSURED && !batch.isEmpty()) {
+            batch.end();
+            transmit();
             status = writability();
         }
         if (status == SendStatus.BACK_PRESSURED) {
@@ -70,12 +71,9 @@ public abstract class LoopConnection extends CallbackConnection {
         }
         if (status == SendStatus.ACCEPTED) {
             append(buffer, offset, length);
-            untransmittedBytes += Integer.BYTES + length;
-            if (batchBytes == 0) {
-                untransmittedBytes = 0;
+            if (batch.add(length)) {
+                batch.end();
                 transmit();
-            } else if (untransmittedBytes + Integer.BYTES + length > batchBytes) {
-                transmitBatch();
             }
         }
         return status;
@@ -86,7 +84,10 @@ public abstract class LoopConnection extends CallbackConnection {
         if (!lifecycle.isOpen()) {
             return lifecycle.notOpenStatus();
         }
-        transmitBatch();
+        if (!batch.isEmpty()) {
+            batch.clear();
+            transmit();
+        }
         if (flushStatus() == SendStatus.BACK_PRESSURED) {
             driver.runIo();
         }
@@ -139,10 +140,8 @@ public abstract class LoopConnection extends CallbackConnection {
         }
     }
 
-    private void transmitBatch() {
-        if (untransmittedBytes > 0) {
-            untransmittedBytes = 0;
-            transmit();
-        }
+    @Override
+    public Map<String, Long> counters() {
+        return batch.counters();
     }
 }

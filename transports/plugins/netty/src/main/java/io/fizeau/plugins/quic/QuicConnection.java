@@ -24,6 +24,7 @@ import io.netty.handler.codec.quic.QuicStreamType;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -205,7 +206,10 @@ final class QuicConnection extends LoopConnection {
         }
         final QuicConnectionStats stats =
                 Objects.requireNonNull(channel).collectStats().getNow();
-        return Map.of(RETRANSMISSIONS, stats.retrans(), "packetsSent", stats.sent(), "packetsLost", stats.lost());
+        final Map<String, Long> counters = new HashMap<>(super.counters());
+        counters.putAll(
+                Map.of(RETRANSMISSIONS, stats.retrans(), "packetsSent", stats.sent(), "packetsLost", stats.lost()));
+        return counters;
     }
 
     private boolean isActive() {
