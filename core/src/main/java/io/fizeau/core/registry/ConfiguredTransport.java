@@ -90,6 +90,9 @@ public final class ConfiguredTransport {
         Guarantees guarantees = transport.guarantees(settings);
         for (final ConfiguredLayer layer : layers) {
             guarantees = layer.layer().guarantees(layer.settings(), guarantees);
+            if (layer.layer().mayCompress()) {
+                guarantees = guarantees.without(Guarantee.UNCOMPRESSED);
+            }
         }
         return guarantees;
     }

@@ -45,7 +45,12 @@ public enum Guarantee {
     /**
      * An underlying library, such as a cipher or an HTTP server, allocates a bounded, documented amount per message.
      */
-    ALLOCATES("allocates");
+    ALLOCATES("allocates"),
+    /**
+     * Messages are never compressed or deduplicated, so the load generator may repeat one random payload instead of writing a
+     * new one for each message. A stack keeps it only if no layer {@linkplain Layer#mayCompress() may compress}.
+     */
+    UNCOMPRESSED("uncompressed");
 
     private final String label;
 

@@ -41,6 +41,11 @@ public interface Layer {
      */
     Guarantees guarantees(Settings settings, Guarantees underlyingGuarantees);
 
+    /** Returns false if this layer preserves {@link Guarantee#UNCOMPRESSED}. The default is true. */
+    default boolean mayCompress() {
+        return true;
+    }
+
     /**
      * Returns the threading modes of the stack with this layer applied. The default implementation returns the modes of
      * the underlying stack.

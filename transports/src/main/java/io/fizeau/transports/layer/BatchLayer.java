@@ -58,6 +58,11 @@ public final class BatchLayer extends NamedLayer {
     }
 
     @Override
+    public boolean mayCompress() {
+        return false;
+    }
+
+    @Override
     public Guarantees guarantees(final Settings settings, final Guarantees underlying) {
         if (!underlying.has(Guarantee.KEEPS_BOUNDARIES) || underlying.maxMessageBytes() <= LENGTH_BYTES) {
             throw TransportException.badRequest(

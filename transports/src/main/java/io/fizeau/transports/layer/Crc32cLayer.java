@@ -27,6 +27,11 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
     }
 
     @Override
+    public boolean mayCompress() {
+        return false;
+    }
+
+    @Override
     public TransformSource source(final Settings settings, final Guarantees underlying) {
         final boolean isReliable = underlying.has(Guarantee.RELIABLE);
         return isClient -> new Crc32cTrailer(isReliable);

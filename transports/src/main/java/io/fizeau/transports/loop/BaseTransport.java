@@ -79,7 +79,8 @@ public abstract class BaseTransport implements Transport {
                         Guarantee.ORDERED,
                         Guarantee.KEEPS_BOUNDARIES,
                         Guarantee.CONNECTED,
-                        Guarantee.FLOW_CONTROLLED)
+                        Guarantee.FLOW_CONTROLLED,
+                        Guarantee.UNCOMPRESSED)
                 .with(additionalGuarantees);
     }
 

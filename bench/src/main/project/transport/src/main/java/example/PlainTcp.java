@@ -30,7 +30,12 @@ public final class PlainTcp implements SimpleTransport {
     @Override
     public TransportDescription describe() {
         return new TransportDescription("plain-tcp", "length-prefixed TCP", WireProtocol.TCP, MAX_MESSAGE_BYTES)
-                .guarantees(Guarantee.RELIABLE, Guarantee.ORDERED, Guarantee.FLOW_CONTROLLED, Guarantee.CONNECTED)
+                .guarantees(
+                        Guarantee.RELIABLE,
+                        Guarantee.ORDERED,
+                        Guarantee.FLOW_CONTROLLED,
+                        Guarantee.CONNECTED,
+                        Guarantee.UNCOMPRESSED)
                 .options(NO_DELAY);
     }
 

@@ -35,7 +35,7 @@ public final class NatsTransport implements SimpleTransport {
     @Override
     public TransportDescription describe() {
         return new TransportDescription("nats", "core NATS through a broker", WireProtocol.TCP, MAX_MESSAGE_BYTES)
-                .guarantees(Guarantee.ORDERED, Guarantee.ALLOCATES)
+                .guarantees(Guarantee.ORDERED, Guarantee.ALLOCATES, Guarantee.UNCOMPRESSED)
                 .ioModel(IoModel.LIBRARY_CALLBACKS)
                 // Debian installs the broker in a directory that is only on the PATH of root.
                 .process("PATH=$PATH:/usr/sbin nats-server --addr {host} --port {port}", "Server is ready");

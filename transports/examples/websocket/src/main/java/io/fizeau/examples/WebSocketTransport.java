@@ -37,7 +37,12 @@ public final class WebSocketTransport implements SimpleTransport {
     @Override
     public TransportDescription describe() {
         return new TransportDescription("websocket", "Java-WebSocket, without TLS", WireProtocol.TCP, MAX_MESSAGE_BYTES)
-                .guarantees(Guarantee.RELIABLE, Guarantee.ORDERED, Guarantee.CONNECTED, Guarantee.ALLOCATES)
+                .guarantees(
+                        Guarantee.RELIABLE,
+                        Guarantee.ORDERED,
+                        Guarantee.CONNECTED,
+                        Guarantee.ALLOCATES,
+                        Guarantee.UNCOMPRESSED)
                 .ioModel(IoModel.LIBRARY_CALLBACKS);
     }
 

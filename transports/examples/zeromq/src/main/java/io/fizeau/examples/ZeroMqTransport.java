@@ -33,7 +33,12 @@ public final class ZeroMqTransport implements SimpleTransport {
     @Override
     public TransportDescription describe() {
         return new TransportDescription("zeromq", "JeroMQ: DEALER and ROUTER", WireProtocol.TCP, MAX_MESSAGE_BYTES)
-                .guarantees(Guarantee.RELIABLE, Guarantee.ORDERED, Guarantee.FLOW_CONTROLLED, Guarantee.ALLOCATES)
+                .guarantees(
+                        Guarantee.RELIABLE,
+                        Guarantee.ORDERED,
+                        Guarantee.FLOW_CONTROLLED,
+                        Guarantee.ALLOCATES,
+                        Guarantee.UNCOMPRESSED)
                 .ioModel(IoModel.LIBRARY_QUEUE);
     }
 

@@ -87,6 +87,7 @@ public abstract class DatagramTransport extends BaseTransport {
                 sessionSettings.maxMessageBytes(),
                 sessionSettings.idleTimeoutNs(),
                 Guarantee.KEEPS_BOUNDARIES,
+                Guarantee.UNCOMPRESSED,
                 Guarantee.CONNECTED,
                 Guarantee.DUPLEX,
                 Guarantee.CROSSES_PROCESSES,

@@ -80,7 +80,8 @@ public abstract class LoopTransport implements Transport {
                 Guarantee.FLOW_CONTROLLED,
                 Guarantee.CROSSES_PROCESSES,
                 Guarantee.CROSSES_HOSTS,
-                Guarantee.ALLOCATES);
+                Guarantee.ALLOCATES,
+                Guarantee.UNCOMPRESSED);
         if (isInternal(settings)) {
             if (settings.isExplicit(WAIT) && settings.get(WAIT) == LoopWaitStrategy.SPIN) {
                 throw TransportException.badRequest(
