@@ -704,7 +704,7 @@
                   </rules>
                 </configuration>
               </execution>
-              <!-- Only the Netty plug-in skips this rule. It has its own class loader. -->
+              <!-- Only the Netty plug-in and the KCP example skip this rule. Each has its own class loader. -->
               <execution>
                 <id>netty-free</id>
                 <goals>

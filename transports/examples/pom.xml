@@ -17,6 +17,7 @@
   <description>Example plug-ins that adapt third-party libraries. They are not part of Fizeau.</description>
 
   <modules>
+    <module>kcp</module>
     <module>nats</module>
     <module>redis</module>
     <module>zeromq</module>
@@ -46,6 +47,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputFile>${project.build.directory}/fizeau.classpath</outputFile>
+              <regenerateFile>true</regenerateFile>
             </configuration>
           </execution>
         </executions>
