@@ -1,9 +1,12 @@
 package io.fizeau.bench.protocol;
 
+import io.fizeau.bench.common.workload.MessageSource;
+import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.settings.IdleMode;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import java.util.concurrent.TimeUnit;
 
@@ -40,6 +43,13 @@ public record LoadSettings(
     public LoadSettings(
             final int messageBytes, final Guarantees guarantees, final IdleMode idleMode, final long timeoutNs) {
         this(messageBytes, guarantees, idleMode, timeoutNs, Workload.DEFAULT);
+    }
+
+    /** Returns a new source of requests. A random payload is repeated if the transport cannot gain from that. */
+    public MessageSource newRequestSource() {
+        return workload.samples().isEmpty() && guarantees.has(Guarantee.UNCOMPRESSED)
+                ? new RandomMessage(maxRequestBytes(), BenchmarkFrame.HEADER_BYTES).repeating()
+                : workload.newSource(maxRequestBytes());
     }
 
     /** Returns the length of the largest request. */

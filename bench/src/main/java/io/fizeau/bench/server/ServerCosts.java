@@ -2,6 +2,7 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.usage.UsageMeter;
+import io.fizeau.bench.common.usage.WaitModel;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -9,7 +10,7 @@ import java.util.Set;
  * The CPU time, allocation and poll counts of a server's threads, excluding pauses between time slices. Thread-safe.
  */
 final class ServerCosts implements AutoCloseable {
-    private final UsageMeter usage = new UsageMeter();
+    private final UsageMeter usage;
     private final PinnedThreads threads;
     private final Set<PollCounter> pollCounters = new HashSet<>();
     private final PollCounter retiredCounter = new PollCounter();
@@ -21,7 +22,8 @@ final class ServerCosts implements AutoCloseable {
     private long polls;
     private long usefulPolls;
 
-    ServerCosts(final PinnedThreads threads) {
+    ServerCosts(final WaitModel waitModel, final PinnedThreads threads) {
+        this.usage = new UsageMeter(waitModel, threads);
         this.threads = threads;
     }
 

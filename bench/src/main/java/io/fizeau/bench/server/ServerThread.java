@@ -8,6 +8,7 @@ import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.common.usage.IdleTimer;
+import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.common.usage.WorkTimer;
 import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
@@ -19,7 +20,6 @@ import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.IdleMode;
-import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -88,7 +88,7 @@ public final class ServerThread implements BenchmarkServer {
     private final ServerCosts costs;
 
     private final ConfiguredTransport transport;
-    private final ThreadingMode threadingMode;
+    private final WaitModel waitModel;
 
     private volatile StallDetector stallDetector = StallDetector.DISABLED; // written by the poller
     private volatile int pollsPerNodePoll = POLLS_PER_NODE_POLL; // written by the controlling thread
@@ -112,9 +112,8 @@ public final class ServerThread implements BenchmarkServer {
             final ErrorHandler errorHandler,
             final Consumer<String> fatalErrorHandler) {
         this.transport = transport;
-        this.threadingMode =
-                transport.threadingSupport().serverMode(transport.settings().get(CommonOptions.THREADING));
-        final boolean usesInternalThreads = threadingMode == ThreadingMode.INTERNAL;
+        this.waitModel = WaitModel.ofServer(transport);
+        final boolean usesInternalThreads = !waitModel.isCallerDriven();
         final CpuSet servingCpus = CpuSet.of(settings.cpu(), settings.allowedCpus());
         this.settings = settings;
         this.errorHandler = errorHandler;
@@ -122,8 +121,8 @@ public final class ServerThread implements BenchmarkServer {
         this.transportIdleMode = transport.settings().get(CommonOptions.IDLE);
         this.threads = new PinnedThreads(
                 "server", usesInternalThreads ? settings.workerCpus() : settings.allowedCpus(), settings.driverCpus());
-        this.costs = new ServerCosts(threads);
-        this.isBlocking = transport.guarantees().ioModel().blocksInPoll();
+        this.costs = new ServerCosts(waitModel, threads);
+        this.isBlocking = waitModel.blocks();
         this.supportsConcurrentSend = transport.guarantees().ioModel().allowsConcurrentSend();
         this.isPolledPerConnection =
                 !usesInternalThreads && transport.guarantees().ioModel().isThreadPerConnection();
@@ -218,7 +217,7 @@ public final class ServerThread implements BenchmarkServer {
         final Map<String, String> notes = JvmNotes.of("server");
         notes.put("serverTransport", transport.spec().text());
         notes.put("serverCpu", CpuPlacement.text(settings.cpu(), threads.pinningError()));
-        if (settings.workerCpuCount() > 1 && (threadingMode == ThreadingMode.INTERNAL || isPolledPerConnection)) {
+        if (settings.workerCpuCount() > 1 && (!waitModel.isCallerDriven() || isPolledPerConnection)) {
             notes.put("serverWorkerCpus", settings.workerCpus().toString());
         }
         notes.put("serverThreading", listener.threadingMode().name().toLowerCase(Locale.ROOT));
@@ -251,7 +250,7 @@ public final class ServerThread implements BenchmarkServer {
         isDraining = true;
         final long startNs = System.nanoTime();
         while (isRunning && !isDrained && System.nanoTime() - startNs < timeout.toNanos()) {
-            if (threadingMode == ThreadingMode.INTERNAL) {
+            if (!waitModel.isCallerDriven()) {
                 isDrained = !supportsConcurrentSend || echoHandler.shutdownOutput();
             }
             LockSupport.parkNanos(PARK_NS);
@@ -272,17 +271,9 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     private String waitStrategyName() {
-        final boolean usesInternalThreads = threadingMode == ThreadingMode.INTERNAL;
-        if (transport.isClientOnly()) {
-            return "unknown";
-        }
-        if (isBlocking
-                || (usesInternalThreads && transport.guarantees().ioModel().hasLibraryThreads())) {
-            return "blocks";
-        }
-        return (usesInternalThreads ? transportIdleMode : settings.idleMode())
-                .name()
-                .toLowerCase(Locale.ROOT);
+        return transport.isClientOnly()
+                ? "unknown"
+                : waitModel.label(waitModel.isCallerDriven() ? settings.idleMode() : transportIdleMode);
     }
 
     private void onError(final Throwable error) {

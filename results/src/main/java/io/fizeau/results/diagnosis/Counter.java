@@ -10,6 +10,8 @@ import io.fizeau.results.suite.Metrics;
 public enum Counter {
     /** The measured time divided by the messages. */
     MESSAGE_INTERVAL("messages:interval", "ns"),
+    /** The time to write and check a message of a stream without any transport. */
+    HARNESS_TIME("harness:time.norm", "ns/op"),
     /** The connections of the client. */
     CONNECTIONS("client:connections", "connections"),
     /** The subscribers to which the server sends a copy of each message; absent if it only responds or consumes. */
@@ -22,9 +24,9 @@ public enum Counter {
     SERVER_CPUS("server:cpus", "CPUs"),
     /** The CPU time of the managed process. */
     PROCESS_CPU(Metrics.PROCESS_CPU),
-    /** The time in which the sending thread ran, except for its empty polls. */
+    /** The time in which the sending thread ran, except for its waiting; or the busy time of its library's threads, if that is more. */
     CLIENT_BUSY(Metrics.fraction("client:busy")),
-    /** The time of the handler's thread outside empty polls, or its CPU time if it blocks. */
+    /** The time of the handler's thread outside empty polls, or its CPU time if it blocks. A library's threads count likewise. */
     SERVER_BUSY(Metrics.fraction("server:busy")),
     /** The time in which the sending thread was runnable without a CPU. */
     CLIENT_RUN_QUEUE(Metrics.fraction("client:runQueue")),

@@ -71,8 +71,8 @@ final class RateRules {
 
     private static final double MIN_UNREAD_BYTES = 32 << 10;
 
-    /** Within this time per message, writing and checking Fizeau's header is much of the work. */
-    private static final double OWN_LOOP_NS = 10;
+    /** From this share of the time per message, the harness's own work hides the cost of the transport. */
+    private static final double HARNESS_SHARE = 0.5;
 
     private RateRules() {}
 
@@ -152,9 +152,10 @@ final class RateRules {
 
     private static Optional<Diagnosis> ownLoop(final Evidence row) {
         return Diagnosis.when(
-                row.get(MESSAGE_INTERVAL) < OWN_LOOP_NS,
+                row.get(Counter.HARNESS_TIME) >= HARNESS_SHARE * row.get(MESSAGE_INTERVAL),
                 Bottleneck.HARNESS,
-                row.text(MESSAGE_INTERVAL) + " per message is near the cost of Fizeau's own loop");
+                row.text(MESSAGE_INTERVAL) + " per message is near the " + row.text(Counter.HARNESS_TIME)
+                        + " that Fizeau needs to write and check one");
     }
 
     /** A server that finds a few messages in every poll is never idle either. It is the limit only if it holds the client back. */

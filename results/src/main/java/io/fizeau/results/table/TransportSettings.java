@@ -4,12 +4,15 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,6 +26,12 @@ import java.util.stream.Stream;
 /** Presents the effective settings and threads that transports reported. Stateless. */
 final class TransportSettings {
     private static final List<String> SIDES = List.of("client", "server");
+
+    /** The share of the time per message from which unequal work of the harness distorts a ratio. */
+    private static final double MIN_PAYLOAD_SHARE = 0.05;
+
+    /** A changing host speed explains less than this factor between two calibrations. */
+    private static final double MIN_PAYLOAD_FACTOR = 3;
 
     private TransportSettings() {}
 
@@ -74,10 +83,38 @@ final class TransportSettings {
         lines.addAll(ResponseSummary.lines(evaluation));
         evaluation.scenarios().stream()
                 .filter(scenario -> scenario.suite().metrics().contains(Metrics.BATCH_SIZE))
-                .flatMap(scenario -> batchSizeWarning(evaluation, scenario).stream())
+                .flatMap(scenario -> Stream.concat(
+                        batchSizeWarning(evaluation, scenario).stream(), payloadWarnings(evaluation.run(), scenario)))
                 .distinct()
                 .forEach(lines::add);
         return lines;
+    }
+
+    /** Reports each row that pays for a new payload per message, beside one that repeats its payload. */
+    private static Stream<LabeledText> payloadWarnings(final Run run, final Scenario scenario) {
+        final double minNs = scenario.members().stream()
+                .mapToDouble(member -> counter(member, Counter.HARNESS_TIME))
+                .filter(Double::isFinite)
+                .min()
+                .orElse(Double.NaN);
+        return scenario.members().stream().flatMap(member -> {
+            final double harnessNs = counter(member, Counter.HARNESS_TIME);
+            final double share = (harnessNs - minNs) / counter(member, Counter.MESSAGE_INTERVAL);
+            return harnessNs >= MIN_PAYLOAD_FACTOR * minNs
+                            && share >= MIN_PAYLOAD_SHARE
+                            && run.transport(member.row().key())
+                                    .filter(transport -> !transport.guarantees().contains("uncompressed"))
+                                    .isPresent()
+                    ? Stream.of(new LabeledText(
+                            "payload",
+                            member.name() + " may compress, so Fizeau rewrites each payload, which takes "
+                                    + Math.round(100 * share) + "% of its time per message."))
+                    : Stream.empty();
+        });
+    }
+
+    private static double counter(final ScenarioMember member, final Counter counter) {
+        return RowMetrics.value(member.row(), counter.metric()).value();
     }
 
     private static Optional<LabeledText> batchSizeWarning(final RunEvaluation evaluation, final Scenario scenario) {

@@ -5,6 +5,7 @@ import io.fizeau.core.transport.ThreadRole;
 import io.fizeau.core.transport.ThreadRoleKind;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -125,6 +126,22 @@ public final class PinnedThreads implements ThreadFactory {
     /** Returns the total CPU time of all threads so far. */
     public long cpuNs() {
         return sum(terminatedCpuNs, CPU_NS);
+    }
+
+    /** Returns the CPU time of each live thread of the node or its library, by thread ID. */
+    public Map<Long, Long> cpuNsByNodeThread() {
+        final Map<Long, Long> times = new HashMap<>();
+        for (final Thread thread : snapshot()) {
+            if (group.parentOf(thread.getThreadGroup())) {
+                times.put(thread.getId(), CPU_NS.applyAsLong(thread.getId()));
+            }
+        }
+        return times;
+    }
+
+    /** Returns the number of CPUs that the node's worker threads share. */
+    public int workerCpuCount() {
+        return cpus.size();
     }
 
     /** Returns the total bytes allocated by all threads so far. */

@@ -1,6 +1,8 @@
 package io.fizeau.bench.common.usage;
 
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.openjdk.jmh.annotations.CompilerControl;
 
@@ -17,9 +19,12 @@ public final class IdleTimer {
     /** Two clock reads in this time cost about 0.3%. */
     private static final long BLOCK_NS = 20_000;
 
-    private static final ThreadLocal<IdleTimer> TIMERS = ThreadLocal.withInitial(() -> new IdleTimer(System::nanoTime));
+    private static final ThreadLocal<IdleTimer> TIMERS = ThreadLocal.withInitial(
+            () -> new IdleTimer(System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
 
     private final NanoClock clock;
+    private final NanoClock cpuClock;
+    private final AtomicLong callbackWaitNs = new AtomicLong();
     private final AtomicLong idleNs = new AtomicLong();
 
     // Written by the owning thread.
@@ -27,9 +32,11 @@ public final class IdleTimer {
     private long blockPolls = 1;
     private long remainingPolls = 1;
     private long emptyPollNs;
+    private long waitEndCpuNs;
     private boolean hasWorked = true;
 
-    IdleTimer(final NanoClock clock) {
+    IdleTimer(final NanoClock clock, final NanoClock cpuClock) {
+        this.cpuClock = cpuClock;
         this.clock = clock;
         this.blockStartNs = clock.nanoTime();
     }
@@ -53,6 +60,23 @@ public final class IdleTimer {
         }
     }
 
+    /**
+     * Idles once, after a duty cycle without work. A wait for callbacks is timed by the thread's CPU clock, at the cost of a
+     * system call, because the library's threads often run on the same CPU meanwhile.
+     */
+    public void idle(final WaitModel waitModel, final IdleStrategy strategy) {
+        if (waitModel != WaitModel.LIBRARY_CALLBACKS) {
+            onPoll(0);
+            strategy.idle();
+            return;
+        }
+        final long startCpuNs = hasWorked ? cpuClock.nanoTime() : waitEndCpuNs;
+        strategy.idle();
+        waitEndCpuNs = cpuClock.nanoTime();
+        callbackWaitNs.lazySet(callbackWaitNs.getPlain() + waitEndCpuNs - startCpuNs);
+        hasWorked = false;
+    }
+
     @CompilerControl(CompilerControl.Mode.DONT_INLINE) // a rare branch must not deoptimise the measured loop
     private void endBlock() {
         final long nowNs = clock.nanoTime();
@@ -68,7 +92,12 @@ public final class IdleTimer {
         hasWorked = false;
     }
 
-    /** Returns the idle time so far. */
+    /** Returns the CPU time of the waits for callbacks so far. */
+    long callbackWaitNs() {
+        return callbackWaitNs.get();
+    }
+
+    /** Returns the time in empty polls so far. */
     long idleNs() {
         return idleNs.get();
     }

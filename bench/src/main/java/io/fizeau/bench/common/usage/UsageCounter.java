@@ -20,6 +20,10 @@ public enum UsageCounter {
     RUN_QUEUE_OBSERVED_NS,
     /** The time of the message thread in the empty polls of the harness. */
     IDLE_NS,
+    /** The CPU time that the message thread spent waiting for a library's callbacks. */
+    CALLBACK_WAIT_NS,
+    /** The busy time of a library's own threads, by a {@link LibraryThreadClock}. */
+    LIBRARY_BUSY_NS,
     /** The CPU time of the message thread in polls that did work; 0 unless it uses a {@link WorkTimer}. */
     WORK_NS
 }

@@ -1,8 +1,10 @@
 package io.fizeau.bench.common.usage;
 
+import io.fizeau.bench.common.pin.PinnedThreads;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Optional;
+import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /** Sums the {@link Usage} of this process, except while it is paused. A reading takes a few system calls. Thread-safe. */
@@ -11,6 +13,7 @@ public final class UsageMeter implements AutoCloseable {
     private final long[] sums = new long[UsageCounter.values().length];
 
     private final ThreadMXBean threadBean = ManagementFactory.getThreadMXBean();
+    private final NanoClock libraryClock;
 
     // Guarded by this.
     private long threadCpuNs; // the last reading, which still counts after the thread has ended
@@ -20,8 +23,12 @@ public final class UsageMeter implements AutoCloseable {
     private @Nullable WorkTimer workTimer;
     private Optional<SchedStatFile> schedStat = Optional.empty();
 
-    /** Creates a paused meter. */
-    public UsageMeter() {}
+    /** Creates a paused meter for one side, whose node has the given threads. */
+    public UsageMeter(final WaitModel waitModel, final PinnedThreads threads) {
+        this.libraryClock = waitModel.hasLibraryThreads()
+                ? new LibraryThreadClock(threads::cpuNsByNodeThread, threads.workerCpuCount())
+                : () -> 0;
+    }
 
     /** Resumes or pauses counting. The calling thread becomes the message thread, unless a live thread is that already. */
     public synchronized void setRunning(final boolean shouldRun) {
@@ -59,11 +66,13 @@ public final class UsageMeter implements AutoCloseable {
         totals[index(UsageCounter.KERNEL_NS)] += sign * process.kernelNs();
         totals[index(UsageCounter.WAKE_UPS)] += sign * process.wakeUps();
         totals[index(UsageCounter.PREEMPTIONS)] += sign * process.preemptions();
+        totals[index(UsageCounter.LIBRARY_BUSY_NS)] += sign * libraryClock.nanoTime();
         totals[index(UsageCounter.WORK_NS)] += workTimer == null ? 0 : sign * workTimer.workNs();
         if (idleTimer != null && messageThread != null) {
             threadCpuNs = Math.max(threadCpuNs, threadBean.getThreadCpuTime(messageThread.getId()));
             totals[index(UsageCounter.THREAD_CPU_NS)] += sign * threadCpuNs;
             totals[index(UsageCounter.IDLE_NS)] += sign * idleTimer.idleNs();
+            totals[index(UsageCounter.CALLBACK_WAIT_NS)] += sign * idleTimer.callbackWaitNs();
         }
         if (schedStat.isPresent()) {
             schedStat.get().update();

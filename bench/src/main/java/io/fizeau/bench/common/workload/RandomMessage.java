@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.util.SplittableRandom;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -28,7 +30,7 @@ public final class RandomMessage implements MessageSource {
      */
     public RandomMessage(final int messageBytes, final int headerBytes) {
         final int wordCount = (messageBytes + Long.BYTES - 1) / Long.BYTES;
-        final ByteBuffer bytes = ByteBuffer.allocateDirect(wordCount * Long.BYTES);
+        final ByteBuffer bytes = BufferUtil.allocateDirectAligned(wordCount * Long.BYTES, BitUtil.CACHE_LINE_LENGTH);
         this.buffer = new UnsafeBuffer(bytes, 0, messageBytes);
         this.longView = bytes.duplicate().order(ByteOrder.nativeOrder()).asLongBuffer();
         this.firstPayloadWord = headerBytes / Long.BYTES;
@@ -41,6 +43,19 @@ public final class RandomMessage implements MessageSource {
     /** Returns the buffer, which is always the same one. The message starts at offset 0. */
     public UnsafeBuffer buffer() {
         return buffer;
+    }
+
+    /** Returns a source that repeats the current payload. */
+    public MessageSource repeating() {
+        return new MessageSource() {
+            @Override
+            public UnsafeBuffer next(final int messageBytes) {
+                return buffer;
+            }
+
+            @Override
+            public void onSent(final int messageBytes) {}
+        };
     }
 
     /** Replaces the payload. May overwrite the end of an unaligned header. Does not allocate. */

@@ -272,8 +272,7 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
         return options.getWarmupIterations().hasValue()
                         || options.getWarmupTime().hasValue()
                 ? Duration.ZERO
-                : (isBlock ? Collections.max(List.of(warmup, DEFAULT_TIME)) : warmup)
-                        .multipliedBy(WARM_UP_LIMIT_FACTOR);
+                : Collections.max(List.of(warmup, DEFAULT_TIME)).multipliedBy(WARM_UP_LIMIT_FACTOR);
     }
 
     /** Returns the number of measurement iterations of a fork. */

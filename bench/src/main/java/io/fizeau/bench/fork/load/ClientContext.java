@@ -1,6 +1,7 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.PeerMonitor;
@@ -62,6 +63,11 @@ public record ClientContext(
         if (count % CONNECTIONS_PER_NODE_POLL == 0 && !usesInternalThreads()) {
             node.poll(POLL_LIMIT);
         }
+    }
+
+    /** Returns which thread waits for responses, and how. */
+    public WaitModel waitModel() {
+        return WaitModel.of(settings.guarantees().ioModel(), threadingMode);
     }
 
     /** Returns whether the transport's internal threads drive the connections. */

@@ -11,7 +11,6 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.poll.PollLog;
-import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
@@ -190,7 +189,7 @@ public final class ClosedLoop implements AutoCloseable {
      * spinning thread, this is more informative than CPU time.
      */
     public double usefulPollFraction() {
-        return controlChannel.isBlocking || connection.threadingMode() == ThreadingMode.INTERNAL || nextSequence == 0
+        return !controlChannel.waitModel.callerPolls() || nextSequence == 0
                 ? Double.NaN
                 : (double) nextSequence / (nextSequence + emptyPollCount);
     }
@@ -243,6 +242,9 @@ public final class ClosedLoop implements AutoCloseable {
             controlChannel.onNotAccepted(status, sequence);
             isBackPressured = false;
             status = connection.send(message, 0, requests.requestBytes());
+            if (status == SendStatus.ACCEPTED) {
+                controlChannel.onWork();
+            }
         }
         controlChannel.onDutyCycle(sequence);
     }

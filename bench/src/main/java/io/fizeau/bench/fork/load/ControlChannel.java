@@ -2,6 +2,7 @@ package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.usage.IdleTimer;
+import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.bench.protocol.ControlFrameType;
 import io.fizeau.bench.protocol.DeliveryCounts;
@@ -62,6 +63,7 @@ public final class ControlChannel {
     private final LoadSettings settings;
     private final Connection connection;
     private final UnsafeBuffer requestBuffer = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
+    final WaitModel waitModel;
     private final boolean isCallerDriven;
     final boolean isBlocking;
 
@@ -106,9 +108,9 @@ public final class ControlChannel {
         this.stallDetector = context.stallDetector();
         this.settings = context.settings();
         this.connection = connection;
-        this.isCallerDriven =
-                deliveryThread == DeliveryThread.LOOP && connection.threadingMode() == ThreadingMode.CALLER;
-        this.isBlocking = isCallerDriven && settings.guarantees().ioModel().blocksInPoll();
+        this.waitModel = context.waitModel();
+        this.isCallerDriven = deliveryThread == DeliveryThread.LOOP && waitModel.isCallerDriven();
+        this.isBlocking = isCallerDriven && waitModel.blocks();
         // A request-response transport needs a poll before it can send again; a blocking duplex poll might never
         // return.
         this.shouldPollOnBackPressure =
@@ -303,8 +305,7 @@ public final class ControlChannel {
             progressAtLastIdle = progress;
             idleTimer.onWork();
         }
-        idleTimer.onPoll(0);
-        idleStrategy.idle();
+        idleTimer.idle(waitModel, idleStrategy);
         stallDetector.onPoll();
         // A blocking poll costs more than a check.
         if (isBlocking || --pollsUntilCheck <= 0) {
@@ -400,8 +401,11 @@ public final class ControlChannel {
 
     /** Returns the failure for a timeout: a {@link #deliveryFailure} if a reliable transport has lost a message. May block. */
     public TransportException timeoutFailure(final String message) {
-        return new DeliveryCounts(lossProbe.getAsLong(), 0, 0)
-                .violation(settings.guarantees())
+        final DeliveryCounts counts = new DeliveryCounts(lossProbe.getAsLong(), 0, 0);
+        if (counts.isPending(settings.guarantees())) {
+            return failure(message); // the probe may have overtaken a stalled message
+        }
+        return counts.violation(settings.guarantees())
                 .map(violation -> deliveryFailure(message + ": " + violation))
                 .orElseGet(() -> failure(message));
     }

@@ -58,7 +58,11 @@ public final class CreditBasedStream implements AutoCloseable {
     private static final long CREDIT_RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int EMPTY_POLLS_PER_CLOCK_READ = 1024;
     private static final int POLL_LIMIT = 16;
+    private static final int MAX_POLLS_PER_REFILL = 8;
+    private static final int REFILLED_MESSAGES_PER_POLL = 6;
     private static final int MAX_LEAD_IN_BATCH = 100;
+    private static final int OWN_LOOP_BYTES = 4 << 10;
+    private static final int MIN_OWN_LOOP_MESSAGES = 16; // amortises the clock reads
 
     private static final VarHandle ACKNOWLEDGED = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "acknowledged", VarHandle.class, CreditBasedStream.class, long.class);
@@ -109,7 +113,7 @@ public final class CreditBasedStream implements AutoCloseable {
 
     private CreditBasedStream(final ClientContext context, final @Nullable ThreadFactory receiverThreads) {
         this.messageBytes = context.settings().messageBytes();
-        this.source = context.settings().workload().newSource(messageBytes);
+        this.source = context.settings().newRequestSource();
         this.runId = context.runId();
         this.maxWindow = Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, MAX_WINDOW_BYTES / messageBytes));
         this.window = maxWindow;
@@ -261,6 +265,7 @@ public final class CreditBasedStream implements AutoCloseable {
             if (PollLog.IS_ENABLED && sequenceLimit > nextSequence) {
                 PollLog.onWork();
             }
+            final long firstSequence = nextSequence;
             final SendStatus status = send(sequenceLimit);
             final boolean isAccepted = status == SendStatus.ACCEPTED;
             if (!isAccepted) {
@@ -268,6 +273,8 @@ public final class CreditBasedStream implements AutoCloseable {
                 controlChannel.onNotAccepted(status, ackCount);
                 if (isBlocking && nextSequence - ackCount >= messagesPerCredit) {
                     poll(POLL_LIMIT); // a credit is due, so this returns
+                } else if (!isBlocking) {
+                    collectAcknowledgements(nextSequence - firstSequence);
                 }
             } else if (nextSequence - windowBase(ackCount) >= window) {
                 awaitCredit(ackCount);
@@ -278,6 +285,18 @@ public final class CreditBasedStream implements AutoCloseable {
             ackCount = acknowledged();
         }
         return ackCount;
+    }
+
+    /**
+     * Lets the transport read the ACKs that have queued while its window was refilled. Refilling after each single ACK would never
+     * merge two short packets again: the silly window syndrome (RFC 813). A tiny window gets no extra polls, which would
+     * only delay its next refill.
+     */
+    private void collectAcknowledgements(final long refilledMessages) {
+        final long pollCount = Math.min(MAX_POLLS_PER_REFILL, refilledMessages / REFILLED_MESSAGES_PER_POLL);
+        for (long i = 0; i < pollCount; i++) {
+            poll(POLL_LIMIT);
+        }
     }
 
     /**
@@ -403,6 +422,25 @@ public final class CreditBasedStream implements AutoCloseable {
         }
         nextSequence = sequence;
         return status;
+    }
+
+    /** Writes and checks messages as client and server do, without sending them, and returns the time for one. Call it between phases. */
+    public double timeOwnLoopNs() {
+        final int count = Math.max(MIN_OWN_LOOP_MESSAGES, OWN_LOOP_BYTES / messageBytes);
+        final MessageSource messages = source;
+        long checksum = 0;
+        final long startNs = System.nanoTime();
+        for (int sequence = 0; sequence < count; sequence++) {
+            final UnsafeBuffer message = messages.next(messageBytes);
+            BenchmarkFrame.writeHeader(message, 0, runId, phase, sequence, 0, messageBytes);
+            checksum += BenchmarkFrame.runAndPhase(message, 0)
+                    + BenchmarkFrame.messageBytes(message, 0)
+                    + BenchmarkFrame.sequence(message, 0);
+            messages.onSent(messageBytes);
+        }
+        final long elapsedNs = System.nanoTime() - startNs;
+        messages.next(messageBytes).putLong(0, checksum); // prevents dead-code elimination
+        return (double) elapsedNs / count;
     }
 
     private SendStatus sendVerifiable(final long sequenceLimit) {

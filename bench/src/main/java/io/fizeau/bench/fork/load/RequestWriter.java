@@ -28,7 +28,7 @@ final class RequestWriter {
 
     RequestWriter(final LoadSettings settings, final int runId) {
         this.runId = runId;
-        this.source = settings.workload().newSource(settings.maxRequestBytes());
+        this.source = settings.newRequestSource();
         this.sizes = settings.workload().sizes().orElse(null);
         this.requestBytes = settings.messageBytes();
     }

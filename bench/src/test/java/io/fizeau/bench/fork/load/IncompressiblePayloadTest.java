@@ -1,12 +1,37 @@
 package io.fizeau.bench.fork.load;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.common.workload.MessageSource;
 import io.fizeau.bench.common.workload.Workload;
+import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.IdleMode;
+import io.fizeau.transports.layer.CompressionLayer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 class IncompressiblePayloadTest {
+
+    @Test
+    void shouldRepeatAPayloadOnlyIfNoLayerCompresses() {
+        assertThat(repeatsPayload("tcp-nio+crc32c+batch")).isTrue();
+        assertThat(Transports.installed().layers().values())
+                .filteredOn(CompressionLayer.class::isInstance)
+                .isNotEmpty()
+                .noneMatch(layer -> repeatsPayload("tcp-nio+" + layer.name() + "+crc32c"));
+    }
+
+    private static boolean repeatsPayload(String spec) {
+        MessageSource source = new LoadSettings(
+                        64, Transports.installed().resolve(spec).guarantees(), IdleMode.YIELD, Long.MAX_VALUE)
+                .newRequestSource();
+        long word = source.next(64).getLong(56);
+        source.onSent(64);
+        return source.next(64).getLong(56) == word;
+    }
 
     @Nested
     class OfClosedLoop extends IncompressibleLoadContract {

@@ -37,6 +37,17 @@ class BottleneckIT extends DifferentialCases {
     @Override
     Map<String, Executable> fixedCases() {
         return Map.of(
+                "bypass",
+                () -> checkBypass(""),
+                "slow-bypass",
+                () -> checkBypass(" --jvm-args=-XX:TieredStopAtLevel=1"),
+                "callbacks",
+                () -> check(
+                        Bottleneck.RECEIVER,
+                        "throughput",
+                        "netty?threading=internal+fault?receiver=true&us=10",
+                        256,
+                        SHORT),
                 "size-mix",
                 this::checkSizeMix,
                 "server-gc",
@@ -119,6 +130,16 @@ class BottleneckIT extends DifferentialCases {
             default ->
                 check(Bottleneck.OFFERED_RATE, "openloop --rates " + draw(random, 500, 5000), transport, bytes, SHORT);
         }
+    }
+
+    /** Without C2, the harness is as slow as on a much slower host. */
+    private void checkBypass(String options) throws Exception {
+        Diagnosis diagnosis = fizeau(
+                        "run --suites throughput --transports inproc+bypass --sizes 32 --plugin %s%s",
+                        faultJar(), options)
+                .diagnosis();
+        System.out.println("  " + diagnosis.text());
+        assertThat(diagnosis.bottleneck()).isEqualTo(Bottleneck.HARNESS);
     }
 
     private void checkSizeMix() throws Exception {

@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** A temporary plug-in with {@link FaultLayer} and {@link BurnLayer}, for {@code --plugin}. */
+/** A temporary plug-in with this package's layers, for {@code --plugin}. */
 public final class FaultPlugin implements AutoCloseable {
     private final Path directory;
 
     /** Copies the layers into a temporary directory. */
     public FaultPlugin() throws IOException {
         directory = ScratchDirectory.create("fizeau-fault");
-        final List<Class<?>> layers = List.of(FaultLayer.class, BurnLayer.class);
+        final List<Class<?>> layers = List.of(FaultLayer.class, BurnLayer.class, BypassLayer.class);
         for (final Class<?> layer : layers) {
             for (final Class<?> type : layer.getNestMembers()) {
                 copy(type);

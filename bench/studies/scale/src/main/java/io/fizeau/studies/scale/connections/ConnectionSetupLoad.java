@@ -2,6 +2,7 @@ package io.fizeau.studies.scale.connections;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.common.usage.IdleTimer;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
@@ -36,6 +37,7 @@ public final class ConnectionSetupLoad implements AutoCloseable {
     private final LatencyRecorder connectTimes = LatencyRecorder.withEpisodes();
     private final LatencyRecorder firstResponseTimes = LatencyRecorder.withEpisodes();
     private final IdleStrategy idleStrategy;
+    private final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
     private long startedCount;
     private long completedCount;
     private long targetCount;
@@ -75,10 +77,12 @@ public final class ConnectionSetupLoad implements AutoCloseable {
         while (completedCount < targetCount) {
             PollLog.beforePoll();
             if (PollLog.afterPoll(doWork()) == 0) {
-                idleStrategy.idle();
+                idleTimer.idle(context.waitModel(), idleStrategy);
                 if (--idlesUntilLivenessCheck <= 0) {
                     checkLiveness();
                 }
+            } else {
+                idleTimer.onWork();
             }
         }
         return completedCount;

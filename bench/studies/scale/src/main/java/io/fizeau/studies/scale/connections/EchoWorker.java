@@ -1,5 +1,6 @@
 package io.fizeau.studies.scale.connections;
 
+import io.fizeau.bench.common.usage.IdleTimer;
 import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.ControlChannel;
@@ -11,7 +12,8 @@ import io.fizeau.core.poll.PollLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 import org.jspecify.annotations.Nullable;
 
 /** The node and the connections of one client thread. Confined to that thread, except for the counters. */
@@ -20,7 +22,7 @@ final class EchoWorker {
     /**
      * The time between progress checks of the client thread if the transport's internal threads receive the responses.
      */
-    private static final long PARK_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final IdleStrategy SLEEP = new SleepingIdleStrategy(TimeUnit.MICROSECONDS.toNanos(200));
 
     /** The maximum number of recorders, each of which takes about 1 MB. */
     private static final int MAX_RECORDERS = 16;
@@ -87,7 +89,9 @@ final class EchoWorker {
     /** Runs one duty cycle: polls for responses and checks for failures. */
     void doWork() {
         if (context.usesInternalThreads()) {
-            LockSupport.parkNanos(PARK_NS);
+            final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
+            idleTimer.onWork(); // only the sleep is excluded
+            idleTimer.idle(context.waitModel(), SLEEP);
             firstControlChannel().onDutyCycle(responseCount());
         } else {
             pollCount++;

@@ -1,15 +1,13 @@
 package io.fizeau.studies.scale.fanout;
 
 import io.fizeau.bench.common.usage.UsageCounter;
+import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.fork.counters.ProtocolCounts;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.server.ServerStatistics;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.ThreadingMode;
-import io.fizeau.core.transport.IoModel;
 import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.transports.link.FanOutCounters;
 import java.util.List;
@@ -54,16 +52,16 @@ final class SenderMeter {
     /** Returns the server's CPU time without its empty polls; NaN if a thread polls whose work is not timed. */
     private double workNs(final ServerStatistics server) {
         final ConfiguredTransport transport = fixture.transport();
-        final IoModel model = transport.guarantees().ioModel();
+
         if (FanOutParams.hasNetworkDriver(transport)
                 && transport.effectiveSettings().hasDriverThreads()) {
             return Double.NaN;
         }
-        if (transport.threadingSupport().serverMode(transport.settings().get(CommonOptions.THREADING))
-                == ThreadingMode.INTERNAL) {
-            return model.blocksInPoll() ? (double) server.cpuNs() : Double.NaN;
-        }
-        return model.hasLibraryThreads() ? Double.NaN : (double) server.usage().get(UsageCounter.WORK_NS);
+        return switch (WaitModel.ofServer(transport)) {
+            case CALLER_POLLS, CALLER_BLOCKS -> (double) server.usage().get(UsageCounter.WORK_NS);
+            case TRANSPORT_BLOCKS, LIBRARY_CALLBACKS -> (double) server.cpuNs();
+            case TRANSPORT_POLLS, LIBRARY_QUEUE -> Double.NaN;
+        };
     }
 
     private double payloadBytes(final ProtocolCounts counts) {
