@@ -8,7 +8,6 @@
   <suppress id="Printing" files="[\\/]HeartbeatInputStream\.java"/>
   <suppress id="Printing" files="[\\/]io[\\/]fizeau[\\/]results[\\/]cli[\\/]"/>
   <suppress id="Printing" files="[\\/]results[\\/]src[\\/]test[\\/].*Benchmark\.java"/>
-  <suppress id="Printing" files="[\\/]HandWrittenEcho\.java"/>
   <suppress id="Sleep" files="[\\/]src[\\/]main[\\/]"/>
   <!-- Users do not see the text that tests format. -->
   <suppress id="Locale" files="[\\/]src[\\/](test|jcstress)[\\/]"/>

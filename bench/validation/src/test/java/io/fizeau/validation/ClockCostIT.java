@@ -48,9 +48,8 @@ class ClockCostIT extends KnownAnswers {
 
     private List<KnownAnswerOutcome> measure() throws Exception {
         final DoubleSummaryStatistics loopNs = sampleJavaLoopNs();
-        final double benchmarkNs =
-                minScore(runOnce("--suites HandWrittenBenchmark.clockCost", "-wi 1 -w 500ms -i 300 -r 2ms")
-                        .onlyFork());
+        final double benchmarkNs = minScore(runOnce("--suites ClockBenchmark.clockCost", "-wi 1 -w 500ms -i 300 -r 2ms")
+                .onlyFork());
         loopNs.combine(sampleJavaLoopNs());
         return List.of(Expectation.betweenWithinPercent(loopNs.getMin(), loopNs.getMax(), TOLERANCE_PERCENT, "ns")
                 .withSensitivity(StallSensitivity.ROBUST)

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  * @param executable the executable.
  * @param placement the CPUs of client and server.
  */
-record Sockperf(Path executable, CpuPlacement placement) {
+public record Sockperf(Path executable, CpuPlacement placement) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final Pattern MEDIAN_PATTERN = Pattern.compile("percentile 50\\.0+ =\\s*(\\d+\\.\\d+)");
     private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
@@ -44,7 +44,7 @@ record Sockperf(Path executable, CpuPlacement placement) {
      *
      * @throws TransportException if sockperf fails or reports no median.
      */
-    double medianRttUs(final SockperfProtocol protocol, final int messageBytes, final Duration duration) {
+    public double medianRttUs(final SockperfProtocol protocol, final int messageBytes, final Duration duration) {
         final CpuSet allowedCpus = CpuAffinity.allowed();
         try {
             final int port = freePort(protocol);

@@ -1,7 +1,7 @@
 package io.fizeau.validation;
 
 /** A protocol that sockperf measures. */
-enum SockperfProtocol {
+public enum SockperfProtocol {
     TCP,
     UDP
 }

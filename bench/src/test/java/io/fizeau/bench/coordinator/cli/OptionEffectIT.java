@@ -341,7 +341,7 @@ class OptionEffectIT {
                 "--suites roundtrip --impair loss=1% --transports aeron-udp -- -p rtoMin=5ms | -p rtoMin=5ms has no effect",
                 "--hosts localhost,b --server thread | cannot be combined with --hosts",
                 "--suites specs --hosts localhost,b | runs on one host",
-                "--suites HandWrittenBenchmark.clockCost --transports tcp-nio | --transports does not apply",
+                "--suites ClockBenchmark.clockCost --transports tcp-nio | --transports does not apply",
                 "--transports tcp-nio,aeron-ipc --hosts localhost,b | aeron-ipc cannot be measured",
                 "--suites security --transports tcp-nio | overhead of TLS or a layer",
                 "--transports tcp-nio,uds --baseline aeron-ipc | select one of tcp-nio, uds",

@@ -113,7 +113,7 @@ abstract class DifferentialCases {
         }
         count(isUndecided ? Outcome.UNDECIDED : Outcome.RIGHT);
         if (isUndecided) {
-            throw new TestAbortedException("undecided: noise could hide an error of 25%");
+            throw new TestAbortedException("undecided: noise could hide an error");
         }
     }
 
@@ -189,6 +189,14 @@ abstract class DifferentialCases {
         requirePrecision(ratio.low(), ratio.high());
         assertThat(ratio.low()).isLessThanOrEqualTo(1.1);
         assertThat(ratio.high()).isGreaterThanOrEqualTo(0.9);
+    }
+
+    /** Asserts that a cost is at most so many times the reference's. An interval that straddles the limit leaves the case undecided. */
+    final void assertAtMost(RatioEstimate cost, double limit) {
+        isUndecided |= !(cost.high() <= limit);
+        assertThat(cost.low())
+                .as("the lower confidence limit of the cost, relative to the reference")
+                .isLessThanOrEqualTo(limit);
     }
 
     private void requirePrecision(double lowRatio, double highRatio) {

@@ -1,4 +1,4 @@
-package io.fizeau.validation.handwritten;
+package io.fizeau.validation.micro;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.stall.StallDetector;
@@ -30,7 +30,7 @@ import org.openjdk.jmh.annotations.State;
  * measures only the recording: five histograms, episodes and the timeline. {@link #receive} measures the
  * receive side: the response tracker and three histograms. {@link #send} measures the send side: schedule, pacing, the
  * send timestamp ring and two histograms. {@link #stallDetection} measures the additional cost of stall detection.
- * Each message also needs four reads of the real clock; see {@link HandWrittenBenchmark#clockCost}.
+ * Each message also needs four reads of the real clock; see {@link ClockBenchmark#clockCost}.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -1,4 +1,4 @@
-package io.fizeau.validation.handwritten;
+package io.fizeau.validation.micro;
 
 import io.fizeau.bench.suite.BaseBenchmark;
 import io.fizeau.core.layer.DecodeResult;

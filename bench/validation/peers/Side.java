@@ -1,0 +1,123 @@
+package peers;
+
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The client or the server of a direct loop. This package is compiled without Fizeau on the class path. A sender copies each
+ * message into its library, and a receiver checks the length and the sequence number.
+ *
+ * <p>A server prints its port. Each line on standard input is then answered with the time, the received messages, the CPU time
+ * of the Java threads, and the median round trip since the previous line. Times are in ns. The process ends with its input.
+ */
+final class Side {
+    static final int BYTES = Integer.getInteger("bytes");
+    static final boolean IS_ROUND_TRIP = Boolean.getBoolean("roundTrip");
+    static final int BATCH_BYTES = Integer.getInteger("batchBytes");
+    static final InetSocketAddress ADDRESS =
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.getInteger("port"));
+    static final boolean IS_SERVER = ADDRESS.getPort() == 0;
+
+    private static final AtomicLong RECEIVED = new AtomicLong();
+    private static final long[] ROUND_TRIPS_NS = new long[1 << 20];
+    private static long sentCount;
+    private static long sentNs;
+
+    private Side() {}
+
+    /** Runs a loop on a new thread, and answers the standard input. */
+    static void run(ThreadFactory threads, Callable<?> loop) throws Exception {
+        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> fail(error));
+        threads.newThread(() -> {
+                    try {
+                        loop.call();
+                    } catch (Exception e) {
+                        fail(e);
+                    }
+                })
+                .start();
+        ThreadMXBean bean = ManagementFactory.getThreadMXBean();
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in));
+        for (long previous = 0; in.readLine() != null; ) {
+            long nowNs = System.nanoTime();
+            long count = RECEIVED.get();
+            long cpuNs = 0;
+            for (long id : bean.getAllThreadIds()) {
+                cpuNs += id == Thread.currentThread().getId() ? 0 : Math.max(0, bean.getThreadCpuTime(id));
+            }
+            System.out.println("sample " + nowNs + ' ' + count + ' ' + cpuNs + ' ' + medianNs(previous, count));
+            previous = count;
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    private static long medianNs(long first, long end) {
+        if (IS_SERVER || !IS_ROUND_TRIP) {
+            return 0;
+        }
+        long[] sample = new long[1001];
+        Arrays.setAll(sample, i -> ROUND_TRIPS_NS[slot(first + (end - first) * i / sample.length)]);
+        Arrays.sort(sample);
+        return sample[sample.length / 2];
+    }
+
+    private static int slot(long sequence) {
+        return (int) sequence & (ROUND_TRIPS_NS.length - 1);
+    }
+
+    /** Pins the calling thread, and those that it starts later. */
+    static void pin() throws Exception {
+        String id = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName().toString();
+        if (new ProcessBuilder("taskset", "-cp", System.getProperty("cpu"), id).start().waitFor() != 0) {
+            throw new IllegalStateException("taskset failed");
+        }
+    }
+
+    static void announce(int port) {
+        System.out.println("port " + port);
+    }
+
+    static int messagesPerBatch(int frameBytes) {
+        return Math.max(1, BATCH_BYTES / frameBytes);
+    }
+
+    /** Returns the sequence number of the client's next message. */
+    static long next() {
+        if (IS_ROUND_TRIP) {
+            sentNs = System.nanoTime();
+        }
+        return sentCount++;
+    }
+
+    /** Returns whether this is a client that may send. */
+    static boolean maySend() {
+        return !IS_SERVER && (!IS_ROUND_TRIP || sentCount == RECEIVED.getPlain());
+    }
+
+    /** Checks and counts a message, and returns whether to echo it. */
+    static boolean onMessage(long sequence, int length) {
+        if (sequence != RECEIVED.getPlain() || length != BYTES) {
+            fail(new IllegalStateException("message " + sequence + " of " + length + " B after " + RECEIVED));
+        }
+        if (!IS_SERVER) {
+            ROUND_TRIPS_NS[slot(sequence)] = System.nanoTime() - sentNs;
+        }
+        RECEIVED.lazySet(sequence + 1);
+        return IS_SERVER && IS_ROUND_TRIP;
+    }
+
+    static void fail(Throwable error) {
+        error.printStackTrace();
+        Runtime.getRuntime().halt(1);
+    }
+}

@@ -1,0 +1,223 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.stats.RatioEstimate;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.validation.peer.AeronIpcSample;
+import io.fizeau.validation.peer.Alternation;
+import io.fizeau.validation.peer.DirectLoop;
+import io.fizeau.validation.peer.Iperf3Stream;
+import io.fizeau.validation.peer.Peer;
+import io.fizeau.validation.peer.PeerLoad;
+import io.fizeau.validation.peer.PeerSample;
+import io.fizeau.validation.peer.SockperfPingPong;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.BitUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
+
+/** Compares each library's p50, rate and CPU time in Fizeau with what its own tools or a direct loop give. */
+@Tag("peers")
+class PeersIT extends DifferentialCases {
+    private static final List<String> TRANSPORTS =
+            List.of("tcp-nio", "aeron-udp", "aeron-ipc", "netty", "grpc", "kcp", "websocket");
+    private static final int SMALL_BYTES = 32;
+    private static final int LARGE_BYTES = 64 << 10;
+    private static final int ROUNDS = 4;
+    private static final Duration TIME_PER_ROUND = Duration.ofSeconds(1);
+    private static final double LIMIT = 1.5;
+
+    /** For the p50 of small messages over the kernel's network stack, where the harness is a small part. */
+    private static final double TIGHT_LIMIT = 1.25;
+
+    private static final Set<String> WITH_TIGHT_LIMIT = Set.of("tcp-nio", "tcp-blocking", "aeron-udp");
+    private static final String NETTY_PROPERTIES =
+            "-Dio.netty.allocator.lowMemory=false -Dio.netty.leakDetection.level=disabled";
+
+    @Override
+    Map<String, Executable> fixedCases() {
+        Map<String, Executable> cases = new HashMap<>();
+        for (String transport : TRANSPORTS) {
+            cases.put(transport + "-p50", () -> check(transport, PeerLoad.ROUND_TRIP, SMALL_BYTES));
+            cases.put(transport + "-rate", () -> check(transport, PeerLoad.BATCHED, SMALL_BYTES));
+        }
+        cases.put("tcp-blocking-p50", () -> check("tcp-blocking", PeerLoad.ROUND_TRIP, SMALL_BYTES));
+        cases.put("tcp-nio-unbatched", () -> check("tcp-nio", PeerLoad.UNBATCHED, SMALL_BYTES));
+        cases.put("aeron-udp-unbatched", () -> check("aeron-udp", PeerLoad.UNBATCHED, SMALL_BYTES));
+        cases.put("iperf3", () -> check("tcp-nio", PeerLoad.BATCHED, LARGE_BYTES, new Iperf3Stream()));
+        return cases;
+    }
+
+    @Override
+    int drawnCaseCount() {
+        return 2 * TRANSPORTS.size();
+    }
+
+    @Override
+    void checkDrawn(SplittableRandom random, int number) throws Exception {
+        check(
+                TRANSPORTS.get((number - 1) / 2 % TRANSPORTS.size()),
+                number % 2 == 1 ? PeerLoad.ROUND_TRIP : PeerLoad.BATCHED,
+                (int) logUniform(random, 2 * SMALL_BYTES, LARGE_BYTES));
+    }
+
+    private void check(String transport, PeerLoad load, int bytes) throws Exception {
+        check(
+                transport,
+                load,
+                bytes,
+                switch (transport) {
+                    case "tcp-nio" ->
+                        load == PeerLoad.ROUND_TRIP && bytes > SMALL_BYTES
+                                ? new SockperfPingPong()
+                                : new DirectLoop(home, "NioLoop", "", "", 3);
+                    case "tcp-blocking" -> new DirectLoop(home, "SocketLoop", "", "", 3);
+                    case "aeron-udp" ->
+                        new DirectLoop(home, "AeronUdpLoop", aeron(), aeronUdpProperties(load, bytes), 8);
+                    // The samples run on Fizeau's version of the library, which comes first on the class path.
+                    case "aeron-ipc" ->
+                        new AeronIpcSample(
+                                aeron()
+                                        + ':'
+                                        + JmhProject.ofArtifacts(home, "io.aeron:aeron-all:1.47.4")
+                                                .classPath(),
+                                load);
+                    case "netty" -> new DirectLoop(home, "NettyLoop", netty(), NETTY_PROPERTIES, 8);
+                    case "grpc" -> new DirectLoop(home, "GrpcLoop", netty(), NETTY_PROPERTIES, 20);
+                    case "kcp" -> new DirectLoop(home, "KcpLoop", librariesOfExample(transport), "", 10);
+                    case "websocket" -> new DirectLoop(home, "WebSocketLoop", librariesOfExample(transport), "", 8);
+                    default -> throw new IllegalArgumentException(transport);
+                });
+    }
+
+    private void check(String transport, PeerLoad load, int bytes, Peer peer) throws Exception {
+        boolean isRoundTrip = load == PeerLoad.ROUND_TRIP;
+        CommandResult result;
+        List<List<PeerSample>> rounds;
+        try (peer;
+                Alternation alternation = new Alternation(peer, load, bytes)) {
+            result = CommandResult.of(
+                    home,
+                    "run --rounds %d --suites %s --transports %s --sizes %d%s -- -i %d -r %dms %s%s"
+                            .formatted(
+                                    ROUNDS,
+                                    isRoundTrip ? "roundtrip" : "throughput",
+                                    transport,
+                                    bytes,
+                                    Files.exists(example(transport)) ? " --plugin " + example(transport) : "",
+                                    Math.max(2, TIME_PER_ROUND.dividedBy(peer.sampleTime())),
+                                    peer.sampleTime().toMillis(),
+                                    alternation.jmhOption(),
+                                    load == PeerLoad.UNBATCHED ? " -p sends=each" : ""));
+            rounds = alternation.finish();
+        }
+        Row row = result.row();
+        Metric metric = isRoundTrip ? Metrics.P50 : Metrics.THROUGHPUT;
+        assertThat(result.value(metric.id())).isPositive();
+        assertThat(rounds).as(result.text()).hasSize(ROUNDS).hasSameSizeAs(row.successfulForks());
+        System.out.println("  against " + peer + "; " + result.diagnosis().text());
+
+        double[] measured = perFork(row, metric);
+        double[] expected = perRound(
+                rounds,
+                PeerSample::value,
+                isRoundTrip ? values -> Summary.of(values).median() : PeersIT::mean);
+        double[] measuredCpu = perFork(row, Metrics.CLIENT_CPU, Metrics.SERVER_CPU);
+        double[] expectedCpu = perRound(rounds, PeerSample::cpuNs, PeersIT::mean);
+        RatioEstimate ratio = compare(metric.id(), expected, measured);
+        // The stream of the callback library includes its own yielding, which Fizeau excludes.
+        if (Double.isFinite(expectedCpu[0]) && (isRoundTrip || !transport.equals("websocket"))) {
+            assertAtMost(compare("CPU time", expectedCpu, measuredCpu), LIMIT);
+        }
+        assertAtMost(
+                isRoundTrip ? ratio : RatioEstimate.paired(measured, expected),
+                isRoundTrip && bytes == SMALL_BYTES && WITH_TIGHT_LIMIT.contains(transport) ? TIGHT_LIMIT : LIMIT);
+    }
+
+    private static RatioEstimate compare(String name, double[] expected, double[] measured) {
+        RatioEstimate ratio = RatioEstimate.paired(expected, measured);
+        System.out.printf(
+                "  %s: %.2f (%.2f to %.2f) of the reference; rounds:%s%n",
+                name,
+                ratio.ratio(),
+                ratio.low(),
+                ratio.high(),
+                IntStream.range(0, expected.length)
+                        .mapToObj(round -> " %.0f/%.0f".formatted(measured[round], expected[round]))
+                        .collect(Collectors.joining()));
+        return ratio;
+    }
+
+    private static double[] perFork(Row row, Metric... terms) {
+        return row.successfulForks().stream()
+                .mapToDouble(fork -> Stream.of(terms)
+                        .mapToDouble(term -> RowMetrics.read(row, term).valueIn(fork))
+                        .sum())
+                .toArray();
+    }
+
+    private static double[] perRound(
+            List<List<PeerSample>> rounds, ToDoubleFunction<PeerSample> field, ToDoubleFunction<double[]> aggregate) {
+        return rounds.stream()
+                .map(samples -> samples.stream().mapToDouble(field).toArray())
+                .mapToDouble(aggregate)
+                .toArray();
+    }
+
+    private static double mean(double[] values) {
+        return DoubleStream.of(values).average().orElseThrow();
+    }
+
+    /** Returns Fizeau's defaults, with a datagram that holds one batch or one message. */
+    private static String aeronUdpProperties(PeerLoad load, int bytes) {
+        int mtu = load == PeerLoad.BATCHED
+                ? Math.min(65_504, Math.max(load.batchBytes(), BitUtil.align(bytes + 32, 32)))
+                : 1408;
+        return "-Daeron.term.buffer.length=1m -Daeron.socket.so_rcvbuf=200k -Daeron.socket.so_sndbuf=200k -Daeron.mtu.length="
+                + mtu;
+    }
+
+    private static String aeron() {
+        return Stream.of(Aeron.class, MediaDriver.class, BitUtil.class)
+                .map(type ->
+                        type.getProtectionDomain().getCodeSource().getLocation().getPath())
+                .collect(Collectors.joining(":"));
+    }
+
+    private static String netty() throws IOException {
+        try (Stream<Path> jars = Files.list(Path.of("../transports/plugins/netty/target/plugin"))) {
+            return jars.filter(jar -> !jar.getFileName().toString().startsWith("fizeau"))
+                    .map(Path::toString)
+                    .collect(Collectors.joining(":"));
+        }
+    }
+
+    private static Path example(String name) {
+        return Path.of("../transports/examples", name).toAbsolutePath().normalize();
+    }
+
+    private static String librariesOfExample(String name) throws IOException {
+        return Files.readString(example(name).resolve("target/fizeau.classpath"))
+                .strip();
+    }
+}

@@ -1,0 +1,86 @@
+package io.fizeau.validation.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.spi.ToolProvider;
+
+/** A program of {@code bench/validation/peers}. */
+public final class DirectLoop extends Peer {
+    private static final Duration LEAD_IN = Duration.ofMillis(30);
+    private static final int TIME = 0;
+    private static final int COUNT = 1;
+    private static final int CPU = 2;
+    private static final int MEDIAN = 3;
+
+    private final String name;
+    private final String classPath;
+    private final String properties;
+    private final Duration warmUp;
+    private List<PeerProcess> sides = List.of();
+    private boolean isRoundTrip;
+
+    /** Compiles a loop, with only its libraries on the class path. */
+    public DirectLoop(Path home, String name, String libraries, String properties, int warmUpSeconds)
+            throws IOException {
+        String classes = Files.createTempDirectory(home, "peer").toString();
+        this.name = name;
+        this.classPath = libraries.isEmpty() ? classes : classes + ':' + libraries;
+        this.properties = properties;
+        this.warmUp = Duration.ofSeconds(warmUpSeconds);
+        String[] arguments = "-proc:none -sourcepath validation -cp %s -d %s validation/peers/%s.java"
+                .formatted(classPath, classes, name)
+                .split(" ", -1);
+        assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments))
+                .isZero();
+    }
+
+    @Override
+    void start(PeerLoad load, int messageBytes) throws IOException {
+        isRoundTrip = load == PeerLoad.ROUND_TRIP;
+        String common = " %s -Dbytes=%d -DroundTrip=%b -DbatchBytes=%d peers.%s"
+                .formatted(properties, messageBytes, isRoundTrip, load.batchBytes(), name);
+        PeerProcess server = java(classPath, "-Dport=0 -Dcpu=" + CPUS.server().orElseThrow() + common);
+        int port = (int) server.await("^port (\\d+)")[0];
+        sides = List.of(
+                server,
+                java(classPath, "-Dport=" + port + " -Dcpu=" + CPUS.client().orElseThrow() + common));
+        for (long endNs = System.nanoTime() + warmUp.toNanos(); System.nanoTime() - endNs < 0; ) {
+            sample();
+        }
+    }
+
+    @Override
+    PeerSample sample() throws IOException {
+        runFor(LEAD_IN);
+        double[] client = read(sides.get(1));
+        double[] server = read(sides.get(0));
+        runFor(sampleTime());
+        double[] serverEnd = read(sides.get(0));
+        double[] clientEnd = read(sides.get(1));
+        double messagesPerNs = perNs(server, serverEnd, COUNT);
+        return new PeerSample(
+                isRoundTrip ? clientEnd[MEDIAN] : 1e9 * messagesPerNs,
+                (perNs(server, serverEnd, CPU) + perNs(client, clientEnd, CPU)) / messagesPerNs);
+    }
+
+    private static double perNs(double[] start, double[] end, int field) {
+        return (end[field] - start[field]) / (end[TIME] - start[TIME]);
+    }
+
+    private static double[] read(PeerProcess side) throws IOException {
+        if (side.process.isAlive()) {
+            side.writeLine("");
+        }
+        return side.await("^sample (\\S+) (\\S+) (\\S+) (\\S+)");
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}
