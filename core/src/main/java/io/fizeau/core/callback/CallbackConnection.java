@@ -55,6 +55,7 @@ public abstract class CallbackConnection extends BaseConnection {
     private final MemoryAccount memoryAccount = new MemoryAccount();
     private long reservedBytes; // accessed only by the dispatching thread, as is isOverBudget
     private boolean isOverBudget;
+    private boolean isInBatch; // written only by the polling thread
     private final Object flowControlLock = new Object();
     private volatile boolean isReadingPaused; // written under flowControlLock
     private final UnsafeBuffer dispatchedMessage = new UnsafeBuffer(0, 0);
@@ -134,6 +135,24 @@ public abstract class CallbackConnection extends BaseConnection {
             node.onDeliveredInPlace();
         } else {
             enqueue(reason);
+        }
+    }
+
+    /**
+     * Begins the messages of one read, which then share the two atomic operations of a delivery. Has no effect outside a poll. The
+     * dispatching thread must call {@link #endBatch} before it returns to the event loop. Not reentrant.
+     */
+    protected final void beginBatch() {
+        if (threadingMode() == ThreadingMode.CALLER && mayDeliverInPlace()) {
+            isInBatch = lifecycle.beginDelivery();
+        }
+    }
+
+    /** Ends the messages of one read, and invokes {@code onClosed} if the connection was closed meanwhile. */
+    protected final void endBatch() {
+        if (isInBatch) {
+            isInBatch = false;
+            lifecycle.endDelivery();
         }
     }
 
@@ -237,7 +256,10 @@ public abstract class CallbackConnection extends BaseConnection {
         if (lifecycle.isClosed()) {
             return true;
         }
-        if (mayDeliverInPlace() && lifecycle.deliver(buffer, offset, length)) {
+        if (mayDeliverInPlace()
+                && (isInBatch
+                        ? lifecycle.deliverInBatch(buffer, offset, length)
+                        : lifecycle.deliver(buffer, offset, length))) {
             node.onDeliveredInPlace();
             return true;
         }

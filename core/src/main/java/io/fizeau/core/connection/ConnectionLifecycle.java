@@ -153,12 +153,19 @@ public final class ConnectionLifecycle {
             return true;
         }
         try {
+            return deliverInBatch(buffer, offset, length);
+        } finally {
+            endDelivery();
+        }
+    }
+
+    /** Delivers one message as {@link #deliver} does, but between {@link #beginDelivery()} and {@link #endDelivery()}, while the connection is open. */
+    public boolean deliverInBatch(final DirectBuffer buffer, final int offset, final int length) {
+        try {
             return handler.onMessage(connection, buffer, offset, length) == Delivery.CONSUMED;
         } catch (final Throwable t) {
             fail(t);
             return true;
-        } finally {
-            endDelivery();
         }
     }
 

@@ -68,11 +68,7 @@ final class NettyConnection extends LoopConnection {
         this.listener = listener;
         this.isBatching = node.settings().batchBytes() > 0;
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-        channel.pipeline()
-                .addLast(
-                        new LengthFieldBasedFrameDecoder(
-                                PREFIX_BYTES + maxMessageBytes(), 0, PREFIX_BYTES, 0, PREFIX_BYTES),
-                        new FrameHandler());
+        channel.pipeline().addLast(new FrameDecoder(), new FrameHandler());
     }
 
     @Override
@@ -200,6 +196,23 @@ final class NettyConnection extends LoopConnection {
     @Override
     protected void resumeReading() {
         channel.config().setAutoRead(true);
+    }
+
+    /** Netty's decoder, whose frames of one read are delivered as one batch. */
+    private final class FrameDecoder extends LengthFieldBasedFrameDecoder {
+        FrameDecoder() {
+            super(PREFIX_BYTES + maxMessageBytes(), 0, PREFIX_BYTES, 0, PREFIX_BYTES);
+        }
+
+        @Override
+        public void channelRead(final ChannelHandlerContext context, final Object bytes) throws Exception {
+            beginBatch();
+            try {
+                super.channelRead(context, bytes);
+            } finally {
+                endBatch();
+            }
+        }
     }
 
     /** The last handler of the pipeline. Confined to the event loop. */
