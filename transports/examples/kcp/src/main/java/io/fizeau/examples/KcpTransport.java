@@ -137,7 +137,6 @@ public final class KcpTransport implements SimpleTransport {
                 message.release();
                 deliver(bytes);
             }
-            flush();
         }
 
         @Override
@@ -163,6 +162,7 @@ public final class KcpTransport implements SimpleTransport {
 
         @Override
         protected void poll() throws IOException {
+            flush(); // an ACK waits until now, so that it can share a datagram with the next message
             socket.poll();
             final long nowMs = System.currentTimeMillis();
             if (nowMs >= nextTimerMs) {
