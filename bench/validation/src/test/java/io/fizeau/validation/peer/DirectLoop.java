@@ -40,7 +40,7 @@ public final class DirectLoop extends Peer {
     }
 
     @Override
-    void start(PeerLoad load, int messageBytes) throws IOException {
+    void start(PeerLoad load, int messageBytes) throws IOException, InterruptedException {
         isRoundTrip = load == PeerLoad.ROUND_TRIP;
         String common = " %s -Dbytes=%d -DroundTrip=%b -DbatchBytes=%d peers.%s"
                 .formatted(properties, messageBytes, isRoundTrip, load.batchBytes(), name);
@@ -49,7 +49,16 @@ public final class DirectLoop extends Peer {
         sides = List.of(
                 server,
                 java(classPath, "-Dport=" + port + " -Dcpu=" + CPUS.client().orElseThrow() + common));
-        for (long endNs = System.nanoTime() + warmUp.toNanos(); System.nanoTime() - endNs < 0; ) {
+        warmUpFor(warmUp.dividedBy(2));
+        // The first stop takes new branches in a library's timers, and so deoptimises its code.
+        signal("STOP");
+        runFor(Duration.ofSeconds(1));
+        signal("CONT");
+        warmUpFor(warmUp.dividedBy(2));
+    }
+
+    private void warmUpFor(Duration time) throws IOException {
+        for (long endNs = System.nanoTime() + time.toNanos(); System.nanoTime() - endNs < 0; ) {
             sample();
         }
     }
