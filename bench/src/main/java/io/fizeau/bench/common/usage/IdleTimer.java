@@ -19,6 +19,9 @@ public final class IdleTimer {
     /** Two clock reads in this time cost about 0.3%. */
     private static final long BLOCK_NS = 20_000;
 
+    /** Reading the CPU clock is a minimal system call, and so scales with the host's speed. */
+    private static final int MAX_CLOCK_READS_PER_EMPTY_RETRY = 8;
+
     private static final ThreadLocal<IdleTimer> TIMERS = ThreadLocal.withInitial(
             () -> new IdleTimer(System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
 
@@ -34,6 +37,7 @@ public final class IdleTimer {
     private long emptyPollNs;
     private long waitEndCpuNs;
     private boolean hasWorked = true;
+    private boolean hasRetried;
 
     IdleTimer(final NanoClock clock, final NanoClock cpuClock) {
         this.cpuClock = cpuClock;
@@ -49,6 +53,11 @@ public final class IdleTimer {
     /** Reports that the thread has done something other than an empty poll. */
     public void onWork() {
         hasWorked = true;
+    }
+
+    /** Reports a send or a flush that the transport has refused, and in which it may have done work. */
+    public void onRetry() {
+        hasRetried = true;
     }
 
     /** Reports a poll, which was empty if its work count is 0. */
@@ -70,11 +79,19 @@ public final class IdleTimer {
             strategy.idle();
             return;
         }
-        final long startCpuNs = hasWorked ? cpuClock.nanoTime() : waitEndCpuNs;
+        final long startCpuNs = hasWorked ? cpuClock.nanoTime() : hasRetried ? startAfterRetry() : waitEndCpuNs;
         strategy.idle();
         waitEndCpuNs = cpuClock.nanoTime();
         callbackWaitNs.lazySet(callbackWaitNs.getPlain() + waitEndCpuNs - startCpuNs);
         hasWorked = false;
+        hasRetried = false;
+    }
+
+    /** A refusal that comes at once belongs to the wait. One that takes longer has done work, such as a partial write. */
+    private long startAfterRetry() {
+        final long nowCpuNs = cpuClock.nanoTime();
+        final long clockReadNs = cpuClock.nanoTime() - nowCpuNs;
+        return nowCpuNs - waitEndCpuNs > MAX_CLOCK_READS_PER_EMPTY_RETRY * clockReadNs ? nowCpuNs : waitEndCpuNs;
     }
 
     @CompilerControl(CompilerControl.Mode.DONT_INLINE) // a rare branch must not deoptimise the measured loop

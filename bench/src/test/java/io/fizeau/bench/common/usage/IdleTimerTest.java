@@ -31,6 +31,19 @@ class IdleTimerTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"500, 1", "50000, 0"})
+    void shouldChargeARefusedSendOnlyIfItHasDoneWork(long retryNs, double waitShare) {
+        MutableLong cpuNs = new MutableLong();
+        IdleTimer timer = new IdleTimer(() -> 0, () -> cpuNs.addAndGet(200));
+        for (int retry = 0; retry < 100; retry++) {
+            cpuNs.addAndGet(retryNs);
+            timer.onRetry();
+            timer.idle(WaitModel.LIBRARY_CALLBACKS, NoOpIdleStrategy.INSTANCE);
+        }
+        assertThat((double) timer.callbackWaitNs() / cpuNs.get()).isCloseTo(waitShare, within(0.02));
+    }
+
+    @ParameterizedTest
     @CsvSource({"20, 10, 200", "500, 20, 10000", "500, 20000, 1000000", "500, 4, 100000", "150000, 5, 30000"})
     void shouldFindTheIdleTimeWithFewClockReads(long pollNs, int meanEmptyPolls, long workNs) {
         IdleTimer timer = new IdleTimer(
