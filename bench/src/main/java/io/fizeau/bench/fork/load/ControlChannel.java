@@ -342,6 +342,7 @@ public final class ControlChannel {
                     PollLog.beforePoll();
                     PollLog.afterPoll(connection.poll(POLL_LIMIT));
                 }
+                idleTimer.onRetry();
                 idle(progress);
             }
             case NOT_CONNECTED, CLOSED -> throw failure("the connection is closed");
@@ -401,10 +402,11 @@ public final class ControlChannel {
 
     /** Returns the failure for a timeout: a {@link #deliveryFailure} if a reliable transport has lost a message. May block. */
     public TransportException timeoutFailure(final String message) {
-        final DeliveryCounts counts = new DeliveryCounts(lossProbe.getAsLong(), 0, 0);
-        if (counts.isPending(settings.guarantees())) {
-            return failure(message); // the probe may have overtaken a stalled message
-        }
+        final long deadlineNs = System.nanoTime() + settings.timeoutNs() / PROBE_TIMEOUT_DIVISOR;
+        DeliveryCounts counts;
+        do { // a probe can overtake a stalled message, which then follows it
+            counts = new DeliveryCounts(lossProbe.getAsLong(), 0, 0);
+        } while (counts.isPending(settings.guarantees()) && System.nanoTime() - deadlineNs < 0);
         return counts.violation(settings.guarantees())
                 .map(violation -> deliveryFailure(message + ": " + violation))
                 .orElseGet(() -> failure(message));

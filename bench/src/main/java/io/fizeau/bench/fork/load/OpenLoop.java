@@ -305,13 +305,17 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         }
     }
 
-    /** Without ordering, only a timeout shows a loss. The wait is twice as long, so that it can follow a backlog. */
+    /** Without ordering, a loss shows only as a whole timeout in which nothing arrives. A backlog gets two timeouts to drain. */
     private void awaitOvertakenResponses() {
-        final long waitNs = 2 * settings.timeoutNs();
-        if (responseDelivery().isPending(settings.guarantees())
-                && corruptCount() == 0
-                && !awaitResponses(System.nanoTime() + waitNs)) {
-            throw saturationFailure(waitNs);
+        for (int waits = 0; responseDelivery().isPending(settings.guarantees()) && corruptCount() == 0; waits++) {
+            if (waits == 2) {
+                throw saturationFailure(waits * settings.timeoutNs());
+            }
+            final long earlierCount = responseCount();
+            awaitResponses(System.nanoTime() + settings.timeoutNs());
+            if (responseCount() == earlierCount) {
+                return;
+            }
         }
     }
 
