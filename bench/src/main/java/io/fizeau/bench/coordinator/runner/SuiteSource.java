@@ -43,6 +43,7 @@ import io.fizeau.bench.coordinator.source.Testbed;
 import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.TransportSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,7 +114,15 @@ public final class SuiteSource implements BenchmarkSource {
                 : experiment;
     }
 
+    /** Puts TCP first, unless the user has chosen its options. */
     private static List<String> withBaseline(final List<String> specs) {
+        if (specs.stream()
+                .map(TransportSpec::parse)
+                .anyMatch(spec -> spec.layers().isEmpty()
+                        && spec.transport().name().equals(VariantSet.DEFAULT_TRANSPORT)
+                        && !spec.transport().options().isEmpty())) {
+            return specs;
+        }
         final List<String> all = new ArrayList<>(specs);
         all.remove(VariantSet.DEFAULT_TRANSPORT);
         all.add(0, VariantSet.DEFAULT_TRANSPORT);

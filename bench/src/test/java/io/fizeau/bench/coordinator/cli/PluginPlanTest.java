@@ -38,6 +38,12 @@ class PluginPlanTest {
     }
 
     @Test
+    void shouldKeepABaselineWhoseOptionsTheUserHasChosen() throws IOException {
+        assertThat(plan("--transports=tcp-nio?wait=select,plugged", "--link=udp-proxy"))
+                .contains("Preset overview: 6 rows");
+    }
+
+    @Test
     void shouldExpectALongerAdaptiveWarmUpOfAPlugin() throws IOException {
         assertThat(DryRun.of(home, "run", "--suites=roundtrip", "--rounds=1", "--transports=tcp-nio,udp")
                         .plan())
