@@ -5,7 +5,7 @@
   <!-- bench and the results commands print to the console. ArchUnit restricts System.exit to their main classes. -->
   <suppress id="Printing" files="[\\/]bench[\\/](src|studies|validation)[\\/]"/>
   <!-- These run in child processes, whose output the parent reads. -->
-  <suppress id="Printing" files="[\\/]HeartbeatInputStream\.java"/>
+  <suppress id="Printing" files="[\\/](HeartbeatInputStream|RemoteJvm)\.java"/>
   <suppress id="Printing" files="[\\/]io[\\/]fizeau[\\/]results[\\/]cli[\\/]"/>
   <suppress id="Printing" files="[\\/]results[\\/]src[\\/]test[\\/].*Benchmark\.java"/>
   <suppress id="Sleep" files="[\\/]src[\\/]main[\\/]"/>

@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
@@ -52,9 +53,7 @@ public final class RemoteJvm implements AutoCloseable {
         command.addAll(PluginLoader.jvmArguments());
         command.addAll(List.of("-cp", classPath(), RemoteJvmMain.class.getName(), spec));
         try {
-            process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
+            process = new ProcessBuilder(command).start();
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start another JVM: " + e.getMessage(), e);
         }
@@ -62,6 +61,9 @@ public final class RemoteJvm implements AutoCloseable {
         final Thread reader = new Thread(this::readResponses, "tck-peer-output");
         reader.setDaemon(true);
         reader.start();
+        final Thread errorReader = new Thread(this::copyErrors, "tck-peer-errors");
+        errorReader.setDaemon(true);
+        errorReader.start();
     }
 
     /** Starts a server in the remote JVM. */
@@ -151,6 +153,15 @@ public final class RemoteJvm implements AutoCloseable {
             // The JVM was killed while writing.
         }
         responses.add(END_OF_OUTPUT);
+    }
+
+    /** An inherited stream would bypass a replacement of {@code System.err}, such as a filter for repeated lines. */
+    private void copyErrors() {
+        try (InputStream errors = process.getErrorStream()) {
+            errors.transferTo(System.err);
+        } catch (final IOException expected) {
+            // The JVM was killed while writing.
+        }
     }
 
     // Appends the URLs of the context class loader and its parents to this JVM's class path.
