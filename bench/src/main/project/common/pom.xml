@@ -18,6 +18,9 @@
     <repository>
       <id>fizeau</id>
       <url>file://${project.basedir}/repository</url>
+      <releases>
+        <checksumPolicy>ignore</checksumPolicy> <!-- the version contains a hash of the content -->
+      </releases>
     </repository>
   </repositories>
 

@@ -31,7 +31,8 @@ public abstract class MessageChannel {
      * Writes as much of the offered messages as it can without blocking. Called after each message, or after each batch in
      * a throughput benchmark. The default returns true.
      *
-     * @return true if nothing remains to be written; otherwise Fizeau calls it again soon.
+     * @return true if nothing remains that needs another call; otherwise Fizeau calls it again soon. What a library writes by
+     *     itself does not count.
      */
     protected boolean flush() throws Exception {
         return true;

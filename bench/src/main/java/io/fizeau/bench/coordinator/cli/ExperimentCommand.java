@@ -42,7 +42,8 @@ final class ExperimentCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "the parent directory of the run folder; default: results/runs")
+            description =
+                    "the parent directory of the run folder; default: results/runs in a clone of Fizeau, or else in the current directory")
     private @Nullable Path outputDirectory;
 
     @Option(

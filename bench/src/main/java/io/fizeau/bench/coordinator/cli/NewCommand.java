@@ -141,8 +141,10 @@ final class NewCommand implements Callable<Integer> {
                     project.resolve("src/main/resources/META-INF/services/" + kind.service.getName()),
                     "example." + className + '\n');
         }
-        if (!project.resolve("mvnw").toFile().setExecutable(true)) {
-            throw new IOException("mvnw cannot be made executable");
+        for (final String script : List.of("mvnw", "ci/compare")) {
+            if (!project.resolve(script).toFile().setExecutable(true)) {
+                throw new IOException(script + " cannot be made executable");
+            }
         }
     }
 

@@ -13,11 +13,6 @@ import org.agrona.MutableDirectBuffer;
 /** A layer that appends a checksum to each message, so that corrupted messages are not delivered. */
 public final class PlainSum implements TransformLayer {
     @Override
-    public boolean mayCompress() {
-        return false;
-    }
-
-    @Override
     public String name() {
         return "plain-sum";
     }

@@ -35,7 +35,7 @@ public final class PlainTcp implements SimpleTransport {
                         Guarantee.ORDERED,
                         Guarantee.FLOW_CONTROLLED,
                         Guarantee.CONNECTED,
-                        Guarantee.UNCOMPRESSED)
+                        Guarantee.UNCOMPRESSED) // remove this if your library can compress
                 .options(NO_DELAY);
     }
 
