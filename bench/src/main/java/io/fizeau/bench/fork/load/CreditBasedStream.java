@@ -279,12 +279,20 @@ public final class CreditBasedStream implements AutoCloseable {
             } else if (nextSequence - windowBase(ackCount) >= window) {
                 awaitCredit(ackCount);
             } else if (!isBlocking) {
-                poll(POLL_LIMIT);
+                collectCredits();
             }
             controlChannel.onDutyCycle(ackCount);
             ackCount = acknowledged();
         }
         return ackCount;
+    }
+
+    /** A slow burst earns more credits than one poll reads. Unread ones would hold the count back until the window is full. */
+    private void collectCredits() {
+        int pollCount = 0;
+        while (poll(POLL_LIMIT) > 0 && pollCount * messagesPerCredit < maxBurst) {
+            pollCount++;
+        }
     }
 
     /**
