@@ -27,7 +27,8 @@ public final class AeronIpcSample extends Peer {
         String common = "-Daeron.threading.mode=SHARED -Daeron.ipc.mtu.length=65504 -Daeron.sample.messageLength="
                 + messageBytes;
         if (load != PeerLoad.ROUND_TRIP) {
-            // As in Fizeau, the two ends yield if the driver lacks a CPU. Spinning would halve the rate of 1 KiB messages.
+            // As in Fizeau, the two ends yield if the driver lacks a CPU. Spinning would halve the rate of 1 KiB
+            // messages.
             if (Runtime.getRuntime().availableProcessors() < 3) {
                 common += " -Daeron.sample.idleStrategy=org.agrona.concurrent.YieldingIdleStrategy";
             }

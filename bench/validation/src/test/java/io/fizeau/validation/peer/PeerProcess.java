@@ -43,8 +43,8 @@ final class PeerProcess {
             }
             skipped.append('\n').append(line);
         }
-        throw new IOException(
-                "a reference exited with " + process.onExit().join().exitValue() + " before it printed " + regex + skipped);
+        throw new IOException("a reference exited with "
+                + process.onExit().join().exitValue() + " before it printed " + regex + skipped);
     }
 
     static void signal(String name, Stream<ProcessHandle> processes) throws IOException, InterruptedException {
