@@ -32,7 +32,7 @@ class SliceDistortionIT {
         // The timer would fire during most resumes, and so outside the slices.
         Row row = runFaulty("action=spin&us=40000&periodUs=100000", "--suites=roundtrip");
 
-        assertThat(unslicedReason(row)).contains("timer-driven");
+        assertThat(unslicedReason(row)).startsWith("timer-driven");
         assertThat(ForkMetrics.mergedSecondary(row.successfulForks().get(0), "service:max"))
                 .isGreaterThanOrEqualTo(40e6);
     }
