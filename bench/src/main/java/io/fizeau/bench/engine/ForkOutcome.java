@@ -2,6 +2,7 @@ package io.fizeau.bench.engine;
 
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.Variant;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -77,6 +78,11 @@ public record ForkOutcome(
     /** Returns whether the fork produced a result, and saw no violation. */
     boolean isSound() {
         return isOk() && !hasViolation();
+    }
+
+    /** Returns whether the fork is sound, and ran only code that all variants share. */
+    boolean ranUnchangedCode() {
+        return isSound() && notes.containsKey(Variant.UNCHANGED_NOTE);
     }
 
     /** Returns the time during which at least one of the forks was running. */

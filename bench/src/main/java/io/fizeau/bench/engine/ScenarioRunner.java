@@ -122,7 +122,10 @@ final class ScenarioRunner implements AutoCloseable {
             }
             final Map<PlannedRow, ForkOutcome> usable =
                     usableOutcomes(slicedRows, forks, wasSuspended, distortionSuspects);
-            applyControl(control, lone, usable, slicedRows, index);
+            // Unchanged code ends after this round. If it does go on, the next round has the control.
+            if (round > 0 || usable.isEmpty() || !ranUnchangedCode(lone) || !ranUnchangedCode(usable)) {
+                applyControl(control, lone, usable, slicedRows, index);
+            }
             final Map<PlannedRow, ForkOutcome> kept = keep(usable, slicedRows, forks.size(), index);
             kept.forEach(consumer::accept);
             slicedRows.removeAll(kept.keySet());
@@ -273,6 +276,10 @@ final class ScenarioRunner implements AutoCloseable {
             rows.clear();
         }
         return forks.size();
+    }
+
+    private static boolean ranUnchangedCode(final Map<PlannedRow, ForkOutcome> forks) {
+        return forks.values().stream().allMatch(ForkOutcome::ranUnchangedCode);
     }
 
     private boolean needsControl(final PlannedRow row) {

@@ -43,7 +43,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the engine on fake forks, and reads the run folder that it writes. */
 class EngineTest {
@@ -61,6 +66,7 @@ class EngineTest {
     private List<String> variants = List.of("a", "b");
     private List<String> benchmarks = List.of("x.Bench.one");
     private boolean isControlled;
+    private RunChecks checks = RunChecks.DEFAULT;
     private BooleanSupplier isInterrupted = () -> false;
     private LongSupplier availableBytes = () -> Long.MAX_VALUE;
 
@@ -315,22 +321,70 @@ class EngineTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1, 1", "1.05, 1", "2, 4", "0.5, 4"})
+    void shouldEndUnchangedCodeAfterOneRoundUnlessItsSlicesDisagree(double ratio, int rounds) {
+        benchmarks = List.of("x.Bench.same", "x.Bench.changed");
+        isControlled = true;
+        forks.unchangedBenchmarks.add("x.Bench.same");
+        forks.timeNs = row -> row.name().equals("b") && row.benchmark().endsWith("same") ? 100 * ratio : 100;
+        RunEvaluation evaluation = runGate();
+
+        assertThat(evaluation.comparisons())
+                .extracting(
+                        comparison -> comparison.ratio().pairs(),
+                        comparison -> comparison.verdict() == Verdict.UNCHANGED)
+                .containsExactlyInAnyOrder(tuple(rounds, rounds == 1), tuple(4, false));
+        assertThat(evaluation.gate().outcome()).isEqualTo(ratio == 2 ? GateOutcome.REGRESSED : GateOutcome.PASSED);
+    }
+
+    @Test
+    void shouldPassAfterOneRoundWithoutRepeatingTheControlIfAllCodeIsUnchanged() {
+        isControlled = true;
+        forks.unchangedBenchmarks.addAll(benchmarks);
+        forks.sliceFactor = row -> 1.5;
+        RunEvaluation evaluation = runGate();
+
+        assertThat(evaluation.run().manifest().forks()).hasSize(2);
+        assertThat(forks.events).containsOnlyOnce("unsliced a");
+        assertThat(evaluation.gate().lines())
+                .containsExactly("Regression gate: PASSED. 1 benchmark with unchanged code.");
+    }
+
+    @Test
+    void shouldNotPassUnchangedCodeThatCrashes() {
+        forks.unchangedBenchmarks.addAll(benchmarks);
+        forks.script("b", Fate.CRASHES);
+
+        assertThat(runGate().gate().outcome()).isEqualTo(GateOutcome.REGRESSED);
+    }
+
+    @Test
+    void shouldPassWithinTheTimeLimitThatAnUndecidedGateAdvises() {
+        forks.warmUp = Duration.ofSeconds(10);
+        int[] count = {0};
+        forks.timeNs = row -> row.name().equals("a") ? 100 : count[0]++ % 2 == 0 ? 85 : 118;
+
+        String lines = String.join("\n", runGate(Duration.ofMinutes(2)).gate().lines());
+        Matcher advice = Pattern.compile("--time-limit (\\d+)m").matcher(lines);
+
+        assertThat(lines).containsPattern("Undecided: b .*Bench.one.* it needs about \\d+ rounds");
+        assertThat(advice.find()).as(lines).isTrue();
+        assertThat(runGate(Duration.ofMinutes(Long.parseLong(advice.group(1)))).gate().lines()).as(lines).first().asString().contains("PASSED");
+    }
+
+    @ParameterizedTest
     @CsvSource({"1, 0.04, 200", "20, 0.04, 2"})
     void shouldKeepTheGatesErrorRates(int benchmarkCount, double noise, int trials) {
-        Run template = run(1);
-        benchmarks = IntStream.range(0, benchmarkCount)
-                .mapToObj(i -> "x.Bench.b" + i)
-                .toList();
-        isControlled = true;
+        selectBenchmarks(benchmarkCount);
 
-        List<GateOutcome> same = simulateGates(template, noise, 1, trials);
-        List<GateOutcome> justBeyond = simulateGates(template, noise, 1.101, trials);
+        List<GateOutcome> same = simulateGates(index -> noise, NoiseShape.NORMAL, 1, growingLimit(), trials);
 
         assertThat(fraction(same, GateOutcome.REGRESSED)).isLessThanOrEqualTo(0.05);
-        assertThat(fraction(justBeyond, GateOutcome.PASSED)).isLessThanOrEqualTo(0.05);
         if (benchmarkCount <= 20 && noise <= 0.04) {
-            assertThat(fraction(same, GateOutcome.PASSED)).isGreaterThanOrEqualTo(0.9);
-            assertThat(fraction(simulateGates(template, noise, 1.25, trials), GateOutcome.REGRESSED))
+            assertThat(fraction(same, GateOutcome.PASSED)).isGreaterThanOrEqualTo(0.95);
+            assertThat(fraction(
+                            simulateGates(index -> noise, NoiseShape.NORMAL, 1.25, growingLimit(), trials),
+                            GateOutcome.REGRESSED))
                     .isGreaterThanOrEqualTo(0.9);
         }
     }
@@ -352,11 +406,108 @@ class EngineTest {
         shouldKeepTheGatesErrorRates(benchmarkCount, noise, trials);
     }
 
-    /** The noise is the standard deviation of one round's ratio. The time limit has no fixed part, as for slow forks. */
-    private List<GateOutcome> simulateGates(Run template, double noise, double slowdownOfFirst, int trials) {
+    @Tag("release")
+    @Tag("gate")
+    @ParameterizedTest
+    @ValueSource(ints = {10, 30})
+    void shouldPassUnchangedCodeAlthoughEveryTenthBenchmarkIsNoisy(int benchmarkCount) {
+        selectBenchmarks(benchmarkCount);
+
+        assertThat(fraction(
+                        simulateGates(EngineTest::typicalNoise, NoiseShape.NORMAL, 1, growingLimit(), 200),
+                        GateOutcome.PASSED))
+                .isGreaterThanOrEqualTo(0.95);
+    }
+
+    @Test
+    void shouldRarelyPassARegressionJustBeyondTheThreshold() {
+        assertThat(fraction(
+                        simulateGates(index -> 0.04, NoiseShape.NORMAL, 1.101, growingLimit(), 200),
+                        GateOutcome.PASSED))
+                .isLessThanOrEqualTo(0.05);
+    }
+
+    /** The other benchmarks have so little noise that they pass at once, and leave all the time to the regressed one. */
+    @Tag("release")
+    @Tag("gate")
+    @ParameterizedTest
+    @CsvSource({
+        "1, NORMAL, 1000",
+        "10, NORMAL, 1000",
+        "30, NORMAL, 1000",
+        "1, SKEWED, 1000",
+        "1, BIMODAL, 1000",
+        "1, NORMAL, 0",
+        "1, NORMAL, 5",
+        "1, SKEWED, 10",
+        "1, BIMODAL, 20"
+    })
+    void shouldRarelyPassARegressionForAnyNoiseAndTimeLimit(int benchmarkCount, NoiseShape shape, int limitSeconds) {
+        selectBenchmarks(benchmarkCount);
+        Supplier<SequentialStop> stop = () -> gateStop(Duration.ofSeconds(limitSeconds), false);
+
+        assertThat(fraction(
+                        simulateGates(index -> index == 0 ? 0.04 : 0.001, shape, 1.101, stop, 2_000),
+                        GateOutcome.PASSED))
+                .isLessThanOrEqualTo(0.05);
+    }
+
+    /** The distributions of a fork's logarithmic noise, each with a standard deviation of 1. */
+    enum NoiseShape {
+        NORMAL,
+        SKEWED,
+        BIMODAL;
+
+        double draw(SplittableRandom random) {
+            return switch (this) {
+                case NORMAL -> random.nextGaussian();
+                case SKEWED -> random.nextExponential() - 1;
+                case BIMODAL -> (random.nextBoolean() ? 0.96 : -0.96) + 0.28 * random.nextGaussian();
+            };
+        }
+    }
+
+    private static double typicalNoise(int benchmarkIndex) {
+        return new double[] {2, 2, 3, 3, 3, 4, 4, 5, 7, 15}[benchmarkIndex % 10] / 100;
+    }
+
+    private void selectBenchmarks(int count) {
+        benchmarks = IntStream.range(0, count).mapToObj(i -> "x.Bench.b" + i).toList();
+    }
+
+    /** This time limit has no fixed part, as for slow forks. */
+    private static Supplier<SequentialStop> growingLimit() {
+        return () -> gateStop(Duration.ZERO, true);
+    }
+
+    private static SequentialStop gateStop(Duration timeLimit, boolean growsWithWork) {
+        return new SequentialStop(new SequentialStoppingRule(0, MemoryRun.GATE), timeLimit, growsWithWork);
+    }
+
+    private RunEvaluation runGate() {
+        return runGate(Duration.ofHours(1));
+    }
+
+    private RunEvaluation runGate(Duration timeLimit) {
+        checks = MemoryRun.GATE;
+        return RunEvaluation.of(run(Verdict.MIN_ROUNDS, Optional.of(gateStop(timeLimit, false))));
+    }
+
+    /** The noise of a benchmark, given its index, is the standard deviation of one round's ratio. */
+    private List<GateOutcome> simulateGates(
+            IntToDoubleFunction noise,
+            NoiseShape shape,
+            double slowdownOfFirst,
+            Supplier<SequentialStop> stop,
+            int trials) {
+        List<String> simulated = benchmarks;
+        benchmarks = simulated.subList(0, 1);
+        Run template = run(1);
+        benchmarks = simulated;
+        isControlled = true;
         SplittableRandom random = new SplittableRandom(67);
         forks.timeNs = row -> 100
-                * Math.exp(noise / Math.sqrt(2) * random.nextGaussian())
+                * Math.exp(noise.applyAsDouble(benchmarks.indexOf(row.benchmark())) / Math.sqrt(2) * shape.draw(random))
                 * (row.name().equals("b") && row.benchmark().equals(benchmarks.get(0)) ? slowdownOfFirst : 1);
         List<GateOutcome> outcomes = new ArrayList<>();
         for (int trial = 0; trial < trials; trial++) {
@@ -365,8 +516,7 @@ class EngineTest {
                     schedule(Verdict.MIN_ROUNDS),
                     run,
                     new SweepProgress(new Terminal(out, false, 80)),
-                    Optional.of(
-                            new SequentialStop(new SequentialStoppingRule(0, MemoryRun.GATE), Duration.ZERO, true)));
+                    Optional.of(stop.get()));
             outcomes.add(RunEvaluation.of(run.read().orElseThrow()).gate().outcome());
             forks.events.clear();
             output.reset();
@@ -374,8 +524,11 @@ class EngineTest {
         return outcomes;
     }
 
-    private static double fraction(List<GateOutcome> outcomes, GateOutcome outcome) {
-        return Collections.frequency(outcomes, outcome) / (double) outcomes.size();
+    private double fraction(List<GateOutcome> outcomes, GateOutcome outcome) {
+        double fraction = Collections.frequency(outcomes, outcome) / (double) outcomes.size();
+        System.out.printf(
+                "%d benchmarks: %.2f%% of %d runs %s%n", benchmarks.size(), 100 * fraction, outcomes.size(), outcome);
+        return fraction;
     }
 
     private static List<ForkEntry> entries(Run run, String variant) {
@@ -422,7 +575,7 @@ class EngineTest {
                 List.of(),
                 List.of(),
                 entries,
-                RunChecks.DEFAULT);
+                checks);
         EtaEstimator eta = new EtaEstimator(schedule, any -> Duration.ZERO, ExtraWork.NONE, () -> forks.nowNs);
         run(
                 schedule,

@@ -8,6 +8,7 @@ import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.Variant;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -73,6 +74,9 @@ public final class FakeForks implements ForkLauncher {
     /** The factor by which slices change a row's time. */
     ToDoubleFunction<PlannedRow> sliceFactor = row -> 1;
 
+    /** The benchmarks whose forks load no changed class. */
+    final Set<String> unchangedBenchmarks = new HashSet<>();
+
     /** The names of the rows whose lone forks crash. */
     final Set<String> crashingAlone = new HashSet<>();
 
@@ -102,7 +106,11 @@ public final class FakeForks implements ForkLauncher {
         nowNs += warmUp.toNanos();
         return crashingAlone.contains(row.name())
                 ? outcome(null, "crashed alone", Map.of(), List.of(), startNs)
-                : outcome(result(row, 1), "", Map.of(), List.of(), startNs);
+                : outcome(result(row, 1), "", codeNotes(row), List.of(), startNs);
+    }
+
+    private Map<String, String> codeNotes(PlannedRow row) {
+        return unchangedBenchmarks.contains(row.benchmark()) ? Map.of(Variant.UNCHANGED_NOTE, "true") : Map.of();
     }
 
     @Override
@@ -299,7 +307,7 @@ public final class FakeForks implements ForkLauncher {
             Map<String, String> notes = switch (fate) {
                 case CORRUPTS, IS_DISTORTED -> Map.of(Slices.DISTORTION_NOTE, "true");
                 case REFUSES_SLICES -> Map.of(Slices.UNSLICED_NOTE, "refused");
-                default -> Map.of();
+                default -> codeNotes(row);
             };
             List<ForkFinding> findings =
                     fate == Fate.CORRUPTS ? List.of(ForkFinding.deliveryFault("corrupt")) : List.of();

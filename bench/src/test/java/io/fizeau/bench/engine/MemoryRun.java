@@ -14,6 +14,7 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.StoppingStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,7 +78,16 @@ final class MemoryRun implements RunWriter {
                 new JmhMetric(score, 0, Map.of(), "ns/op", List.of(new ForkData(List.of(score), List.of())));
         JmhResult result = new JmhResult(
                 row.benchmark(), "avgt", 1, "", List.of(), Map.of(), primary, Map.of(), Map.of(), Map.of());
-        ForkEntry entry = new ForkEntry(forkCount++, round, "", key, true, "", outcome.notes(), List.of());
+        ForkEntry entry = new ForkEntry(
+                forkCount++,
+                round,
+                "",
+                key,
+                true,
+                "",
+                outcome.notes(),
+                List.of(),
+                Optional.of(Duration.between(outcome.startedAt(), outcome.endedAt())));
         forks.computeIfAbsent(key, any -> new ArrayList<>()).add(new ForkResult(entry, Optional.of(result), 0));
     }
 

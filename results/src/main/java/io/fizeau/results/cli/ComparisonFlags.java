@@ -1,6 +1,7 @@
 package io.fizeau.results.cli;
 
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.Thresholds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,11 +20,11 @@ final class ComparisonFlags {
 
     @Option(
             names = "--threshold",
-            paramLabel = "PERCENT",
-            converter = ThresholdConverter.class,
+            split = ",",
+            paramLabel = "[PATTERN=]PERCENT",
             description =
-                    "the regression that the gate tolerates or, without a gate, the equivalence margin, such as 2%% (default: that of the run, or else as in 'fizeau run')")
-    private @Nullable Double threshold;
+                    "the regression that the gate tolerates or, without a gate, the equivalence margin, such as 2%%, or Parser=20%% for the benchmarks that match (default: that of the run, or else as in 'fizeau run')")
+    private List<String> thresholds = new ArrayList<>();
 
     @Option(
             names = "--fail-on-regression",
@@ -35,7 +36,7 @@ final class ComparisonFlags {
     RunChecks override(final RunChecks defaults, final @Nullable Boolean isStrict) {
         return new RunChecks(
                 metrics.isEmpty() ? defaults.metrics() : metrics,
-                Objects.requireNonNullElse(threshold, defaults.threshold()),
+                thresholds.isEmpty() ? defaults.thresholds() : Thresholds.parse(thresholds),
                 Objects.requireNonNullElse(isGated, defaults.failOnRegression()),
                 Objects.requireNonNullElse(isStrict, defaults.strict()));
     }

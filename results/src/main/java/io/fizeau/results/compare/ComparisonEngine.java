@@ -12,10 +12,12 @@ import io.fizeau.results.metric.StallRule;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.Variant;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
@@ -42,11 +44,14 @@ import java.util.stream.Stream;
  *
  * <p>Where a user looks for any change among many comparisons, their intervals are simultaneous (O. J. Dunn, "Multiple comparisons
  * among means", JASA 56, 1961). Costs and counters are a second family, and the larger family sets the level of all intervals.
- * A table of different transports has no family: each row answers its own question.
+ * A table of different transports has no family: each row answers its own question. Nor have the {@link OneSidedBounds}.
  */
 final class ComparisonEngine {
     /** The significance level of a run with a fixed number of rounds. */
     static final double SIGNIFICANCE = 0.05;
+
+    /** What each of the five looks of a sequential run may spend on passing the gate. */
+    static final double MIN_BOUND_ALPHA = 0.01;
 
     private final ComparisonDesign design;
 
@@ -69,23 +74,27 @@ final class ComparisonEngine {
         final List<Estimate> estimates = new ArrayList<>();
         for (final RowPairing pairing : pairings) {
             for (final Metric metric : metricSelector.select(pairing)) {
-                estimates.add(engine.estimate(pairing, metric, metricSelector.checks()));
+                estimates.add(engine.estimate(pairing, metric, metricSelector.checks(pairing)));
             }
         }
         final double alpha = significance / (isFamily ? familySize(estimates) : 1);
         return estimates.stream()
-                .map(estimate -> estimate.tested(alpha, isFamily))
+                .map(estimate -> estimate.tested(alpha, Math.max(MIN_BOUND_ALPHA, significance / 2), isFamily))
                 .toList();
     }
 
     /** A comparison before its test, whose level depends on the others. */
     private record Estimate(
             RowPairing pairing, MetricComparison comparison, DoubleFunction<RatioEstimate> ratioAtLevel) {
-        MetricComparison tested(final double alpha, final boolean isFamily) {
+        MetricComparison tested(final double alpha, final double boundAlpha, final boolean isFamily) {
+            final RatioEstimate interval = interval(alpha);
+            final RatioEstimate limits = 2 * boundAlpha == alpha ? interval : interval(2 * boundAlpha);
             return comparison.tested(
-                    ratioAtLevel.apply(1 - alpha).withMinHalfWidth(relativeResolution(pairing, comparison)),
-                    alpha,
-                    isFamily);
+                    interval, alpha, new OneSidedBounds(limits.low(), limits.high(), boundAlpha), isFamily);
+        }
+
+        private RatioEstimate interval(final double alpha) {
+            return ratioAtLevel.apply(1 - alpha).withMinHalfWidth(relativeResolution(pairing, comparison));
         }
     }
 
@@ -145,6 +154,10 @@ final class ComparisonEngine {
             verdict = Verdict.INVALID_BASELINE;
         } else if (baseline.value.isPresent() != candidate.value.isPresent()) {
             verdict = baseline.value.isPresent() ? Verdict.MISSING : Verdict.NO_BASELINE;
+        } else if (design == ComparisonDesign.SEQUENTIAL
+                && pairing.rows().map(RunRow::row).allMatch(ComparisonEngine::ranUnchangedCodeOnce)
+                && !(candidate.isSliced() && OutcomeText.size(ratio.ratio()) > checks.gateThreshold())) {
+            verdict = Verdict.UNCHANGED;
         } else if (baseline.value.isPresent() && (isDescriptive || !isAveraged)) {
             verdict = Verdict.NOT_TESTED;
         } else if (!isSameTransport(pairing) && isBufferCapped(pairing.candidate())) {
@@ -177,6 +190,7 @@ final class ComparisonEngine {
                 samples,
                 ratio,
                 SIGNIFICANCE,
+                new OneSidedBounds(ratio.low(), ratio.high(), SIGNIFICANCE / 2),
                 verdict,
                 false,
                 notes(pairing, baseline, candidate));
@@ -186,6 +200,13 @@ final class ComparisonEngine {
                 hasRatio && !hasMeans && !isConfounded
                         ? level -> candidate.merged(design).ratioTo(baseline.merged(design), ratio.pairs(), level)
                         : ratio::withConfidence);
+    }
+
+    /** Returns whether a row has a single fork, which met no changed class. Only in time slices can its score refute that. */
+    static boolean ranUnchangedCodeOnce(final Row row) {
+        return row.forks().size() == 1
+                && row.successfulForks().stream()
+                        .anyMatch(fork -> !fork.note(Variant.UNCHANGED_NOTE).isEmpty());
     }
 
     private static boolean isTail(final Metric metric) {

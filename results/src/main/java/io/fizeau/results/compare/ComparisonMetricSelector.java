@@ -44,8 +44,8 @@ final class ComparisonMetricSelector {
         this.shouldIncludeCosts = shouldIncludeCosts;
     }
 
-    RunChecks checks() {
-        return options;
+    RunChecks checks(final RowPairing pairing) {
+        return options.of(pairing.key());
     }
 
     /**
@@ -97,7 +97,7 @@ final class ComparisonMetricSelector {
     /** Applies the user's options to the sides' declarations of a metric. Returns nothing for an ignored counter. */
     private Optional<Metric> configure(final List<Metric> declarations, final RowPairing pairing) {
         final Metric declared = Collections.min(declarations, Comparator.comparingDouble(Metric::floor));
-        final Metric metric = declared.withThreshold(options.margin(declared.threshold()));
+        final Metric metric = declared.withThreshold(checks(pairing).margin(declared.threshold()));
         if (metric.kind() != MetricKind.COUNTER) {
             return Optional.of(isOptionalPercentile(metric, pairing) ? metric.withKind(MetricKind.TAIL) : metric);
         }

@@ -5,10 +5,12 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.stats.RankComparison;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -55,23 +57,35 @@ public final class ComparisonTable {
     /** Returns the default table of two builds: one line per comparison, with its outcome in words. */
     public static Grid outcomes(
             final List<MetricComparison> comparisons, final Function<MetricComparison, String> nameFunction) {
-        final Grid grid = new Grid(
+        final List<GridColumn> columns = new ArrayList<>(List.of(
                 GridColumn.left("benchmark"),
                 GridColumn.left("metric"),
                 GridColumn.right("baseline"),
                 GridColumn.right("candidate"),
-                GridColumn.left("vs baseline (" + intervalHeading(comparisons) + ')'));
+                GridColumn.left("vs baseline (" + intervalHeading(comparisons) + ')')));
+        final Optional<GridColumn> boundColumn = boundColumn(comparisons);
+        boundColumn.ifPresent(columns::add);
+        final Grid grid = new Grid(columns.toArray(GridColumn[]::new));
         for (final MetricComparison comparison : comparisons) {
-            grid.add(
-                    List.of(
-                            nameFunction.apply(comparison),
-                            comparison.metric().id(),
-                            comparison.baselineValue().text(),
-                            comparison.value().text(),
-                            comparison.outcomeText()),
-                    comparison.highlight());
+            final List<String> cells = new ArrayList<>(List.of(
+                    nameFunction.apply(comparison),
+                    comparison.metric().id(),
+                    comparison.baselineValue().text(),
+                    comparison.value().text(),
+                    comparison.outcomeText()));
+            boundColumn.ifPresent(column -> cells.add(comparison.boundText()));
+            grid.add(cells, comparison.highlight());
         }
         return grid;
+    }
+
+    /** Returns the column for {@link MetricComparison#boundText}; empty without a gate, or if no comparison has a bound. */
+    public static Optional<GridColumn> boundColumn(final List<MetricComparison> comparisons) {
+        return comparisons.stream()
+                .filter(comparison -> comparison.checks().failOnRegression()
+                        && !comparison.boundText().isEmpty())
+                .findFirst()
+                .map(comparison -> GridColumn.right(comparison.boundHeading()));
     }
 
     static String intervalHeading(final List<MetricComparison> comparisons) {

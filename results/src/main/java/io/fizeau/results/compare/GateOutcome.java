@@ -2,7 +2,7 @@ package io.fizeau.results.compare;
 
 /** The outcome of a {@link RegressionGate}, or of one of its comparisons. */
 public enum GateOutcome {
-    /** The confidence intervals exclude a regression beyond the threshold. */
+    /** The one-sided confidence bounds exclude a regression beyond the threshold. */
     PASSED,
     /** A confidence interval lies wholly beyond the threshold, or a fork of the candidate failed. */
     REGRESSED,

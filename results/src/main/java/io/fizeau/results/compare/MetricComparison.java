@@ -6,6 +6,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.stats.DetectableEffect;
 import io.fizeau.results.stats.RankComparison;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Metric;
@@ -18,6 +19,8 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,10 +29,11 @@ import java.util.stream.Stream;
  * @param baseline the baseline's row; the same key as {@code row} if two runs are compared.
  * @param metric the metric, with the threshold that was applied.
  * @param checks the options of the user.
- * @param ratio the estimate of {@code value} divided by {@code baselineValue}. Its interval is the only one: tables, charts,
- *     the verdict, the stopping rule and the gate all use it.
+ * @param ratio the estimate of {@code value} divided by {@code baselineValue}. Tables, charts and the verdict
+ *     use its interval, and the gate fails by it.
  * @param alpha 1 minus the confidence level of that interval.
- * @param hasEarlierVerdict whether {@code ratio} and {@code verdict} come from fewer rounds than the values.
+ * @param bounds the bounds by which the gate passes. They lie within that interval.
+ * @param hasEarlierVerdict whether {@code ratio}, {@code bounds} and {@code verdict} come from fewer rounds than the values.
  * @param notes the reasons why a side is invalid, and warnings about missing or uncertain forks.
  */
 public record MetricComparison(
@@ -42,8 +46,8 @@ public record MetricComparison(
         ComparisonDesign design,
         ComparisonSamples samples,
         RatioEstimate ratio,
-
         double alpha,
+        OneSidedBounds bounds,
         Verdict verdict,
         boolean hasEarlierVerdict,
         List<String> notes) {
@@ -58,7 +62,11 @@ public record MetricComparison(
      *
      * @param looksForChanges whether a large difference of an uncertain percentile gets a verdict.
      */
-    MetricComparison tested(final RatioEstimate interval, final double testAlpha, final boolean looksForChanges) {
+    MetricComparison tested(
+            final RatioEstimate interval,
+            final double testAlpha,
+            final OneSidedBounds testBounds,
+            final boolean looksForChanges) {
         final Verdict testVerdict =
                 verdict.isTested() || (looksForChanges && exceedsUncertainty(interval)) ? verdictOf(interval) : verdict;
         final boolean ranksDiffer = testVerdict == Verdict.INCONCLUSIVE
@@ -82,6 +90,7 @@ public record MetricComparison(
                 samples,
                 interval,
                 testAlpha,
+                testBounds,
                 testVerdict,
                 false,
                 Stream.concat(notes.stream(), rankNote).toList());
@@ -105,6 +114,7 @@ public record MetricComparison(
                 samples,
                 source.ratio,
                 source.alpha,
+                source.bounds,
                 test.isPresent() ? source.verdict : Verdict.PENDING,
                 source.ratio.pairs() != ratio.pairs(),
                 notes);
@@ -161,12 +171,54 @@ public record MetricComparison(
 
     /** Returns the heading of a column of intervals, such as {@code 95% CI}. */
     public String intervalHeading() {
+        return level(alpha) + " CI";
+    }
+
+    /** Returns the heading of a column of {@link #boundText}, such as {@code 99% bound}. */
+    public String boundHeading() {
+        return level(bounds.alpha()) + " bound";
+    }
+
+    /** Returns the worst change that the one-sided bound allows, such as {@code 4% slower}; empty without a test. */
+    public String boundText() {
+        return verdict.isTested() && !isUnansweredShare() ? OutcomeText.change(metric, worstBound()) : "";
+    }
+
+    private double worstBound() {
+        return switch (metric.better()) {
+            case LOWER -> bounds.high();
+            case HIGHER -> bounds.low();
+            case NEITHER ->
+                OutcomeText.size(bounds.low()) > OutcomeText.size(bounds.high()) ? bounds.low() : bounds.high();
+        };
+    }
+
+    /**
+     * Returns the number of rounds with which the gate would probably pass. It takes the spread and a slowdown as estimated, but
+     * does not count on a gain. Empty if that exceeds a sequential run's maximum, or cannot be estimated.
+     */
+    OptionalInt roundsToPass() {
+        if (!samples.isPaired() || value.isMerged()) {
+            return OptionalInt.empty();
+        }
+        final double assumed = logRegression() > 0 || hasUnknownDirection() ? ratio.ratio() : 1;
+        final double spread = ratio.standardError() * Math.sqrt(ratio.pairs());
+        final double lookAlpha = design == ComparisonDesign.SEQUENTIAL ? ComparisonEngine.MIN_BOUND_ALPHA : bounds.alpha();
+        return IntStream.rangeClosed(ratio.pairs() + 1, SequentialStoppingRule.MAX_GATE_ROUNDS)
+                .filter(rounds -> {
+                    final double factor = 1 + DetectableEffect.oneSided(spread / Math.sqrt(rounds), rounds - 1, lookAlpha);
+                    return !isBeyondThreshold(assumed * factor) && !isBeyondThreshold(assumed / factor);
+                })
+                .findFirst();
+    }
+
+    private static String level(final double alpha) {
         // Rounding must not overstate the level.
         final BigDecimal percent = BigDecimal.valueOf(alpha)
                 .movePointRight(2)
                 .round(new MathContext(9))
                 .round(new MathContext(2, RoundingMode.UP));
-        return BigDecimal.valueOf(100).subtract(percent).stripTrailingZeros().toPlainString() + "% CI";
+        return BigDecimal.valueOf(100).subtract(percent).stripTrailingZeros().toPlainString() + '%';
     }
 
     /** Returns the verdict with the change and its interval, such as {@code 7% slower (2-13%)}. */
@@ -194,7 +246,7 @@ public record MetricComparison(
         return switch (verdict) {
             case BETTER -> Highlight.GOOD;
             case WORSE, INVALID -> Highlight.BAD;
-            case EQUIVALENT, NOT_TESTED -> Highlight.NONE;
+            case EQUIVALENT, UNCHANGED, NOT_TESTED -> Highlight.NONE;
             default -> Highlight.UNCLEAR;
         };
     }
@@ -251,6 +303,9 @@ public record MetricComparison(
 
     /** Returns what this comparison shows to the regression gate. */
     public GateOutcome gateOutcome() {
+        if (verdict == Verdict.UNCHANGED) {
+            return GateOutcome.PASSED;
+        }
         // A counter that counted nothing has no time per operation.
         if (verdict == Verdict.NO_BASELINE && metric.kind() != MetricKind.COUNTER) {
             return GateOutcome.PASSED; // a new row cannot have regressed
@@ -261,8 +316,8 @@ public record MetricComparison(
         return verdict.isTested()
                         && !value.isLowerBound()
                         && (verdict == Verdict.BETTER || !(value.isUncertain() || baselineValue.isUncertain()))
-                        && !isBeyondThreshold(ratio.low())
-                        && !isBeyondThreshold(ratio.high())
+                        && !isBeyondThreshold(bounds.low())
+                        && !isBeyondThreshold(bounds.high())
                 ? GateOutcome.PASSED
                 : GateOutcome.UNDECIDED;
     }

@@ -9,6 +9,7 @@ import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunName;
 import io.fizeau.results.run.RunNames;
 import io.fizeau.results.run.SpecLabels;
+import io.fizeau.results.run.Thresholds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -99,6 +100,7 @@ public final class MultiRunEvaluation {
                         .map(run -> new RunArgument(run.getKey(), run.getValue().location()))
                         .toList(),
                 allRuns.stream().map(Run::manifest).toList());
+        RunEvaluation.requireMatchingThresholds(checks, allRuns);
         if (checks.failOnRegression()) {
             if (allRuns.stream().anyMatch(run -> run.manifest().sweep().isPresent())) {
                 throw new ResultsException(
@@ -124,7 +126,7 @@ public final class MultiRunEvaluation {
     private RunEvaluation evaluate(
             final Run run, final String name, final String baseline, final List<String> metrics) {
         final RunChecks own = run.manifest().comparison().checks();
-        final boolean hasMargin = checks.threshold() > 0 && !checks.failOnRegression();
+        final boolean hasMargin = !checks.thresholds().equals(Thresholds.DEFAULT) && !checks.failOnRegression();
         final boolean hasBaseline = baseline.isEmpty() || ScenarioGrouper.hasBaseline(run, baseline);
         if (!hasBaseline) {
             runsWithoutBaseline.add(name);
@@ -133,7 +135,7 @@ public final class MultiRunEvaluation {
                 run,
                 hasBaseline ? baseline : "",
                 new RunChecks(
-                        metrics, hasMargin ? checks.threshold() : own.threshold(), own.failOnRegression(), false));
+                        metrics, hasMargin ? checks.thresholds() : own.thresholds(), own.failOnRegression(), false));
     }
 
     /** Returns the runs, side by side in the order of {@link #sides}. */

@@ -2,6 +2,7 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
@@ -14,18 +15,24 @@ import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * The regression gate. It passes only on evidence: every required confidence interval must exclude a regression beyond the
+ * The regression gate. It passes only on evidence: the one-sided confidence bound of every required comparison must exclude a regression beyond the
  * threshold. Not thread-safe.
  */
 public final class RegressionGate {
     private final Set<String> regressions = new LinkedHashSet<>();
     private final Set<String> doubts = new LinkedHashSet<>();
     private final List<String> unresolvedOptionalMetrics = new ArrayList<>();
+    private final Set<String> unchangedRows = new LinkedHashSet<>();
     private int passedCount;
-    private double threshold;
+    private final SortedSet<Double> thresholds = new TreeSet<>();
+    private String advice = "";
 
     RegressionGate() {}
 
@@ -36,9 +43,11 @@ public final class RegressionGate {
         }
         switch (comparison.gateOutcome()) {
             case PASSED -> {
-                if (comparison.verdict().isTested() && comparison.isRequired()) {
+                if (comparison.verdict() == Verdict.UNCHANGED) {
+                    unchangedRows.add(name);
+                } else if (comparison.verdict().isTested() && comparison.isRequired()) {
                     passedCount++;
-                    threshold = comparison.checks().gateThreshold();
+                    thresholds.add(comparison.checks().gateThreshold());
                 }
             }
             case REGRESSED -> regressions.add("Worse: " + name + ": " + comparison.valuesText());
@@ -72,6 +81,23 @@ public final class RegressionGate {
     /** The test for a counter without a ratio, because a fork's value is zero or negative. */
     private static boolean areDisjoint(final Summary first, final Summary second) {
         return first.min() > second.max() || second.min() > first.max();
+    }
+
+    /** Returns whether only the width of its interval keeps a required comparison from passing. */
+    static boolean lacksPrecision(final MetricComparison comparison) {
+        return comparison.isRequired()
+                && comparison.gateOutcome() == GateOutcome.UNDECIDED
+                && comparison.verdict().isTested()
+                && !comparison.isUnansweredShare()
+                && !comparison.looksBeyondThreshold()
+                && !comparison.value().isLowerBound()
+                && !comparison.value().isUncertain()
+                && !comparison.baselineValue().isUncertain();
+    }
+
+    /** Sets the sentence that tells how an undecided gate could pass. */
+    void advise(final String sentence) {
+        advice = sentence;
     }
 
     /** Adds a reason why the gate cannot pass. */
@@ -117,20 +143,19 @@ public final class RegressionGate {
         if (!regressions.isEmpty()) {
             return GateOutcome.REGRESSED;
         }
-        return doubts.isEmpty() && passedCount > 0 ? GateOutcome.PASSED : GateOutcome.UNDECIDED;
+        return doubts.isEmpty() && passedCount + unchangedRows.size() > 0 ? GateOutcome.PASSED : GateOutcome.UNDECIDED;
     }
 
     /** Returns the text for the user: the outcome, and then one line for each reason. */
     public List<String> lines() {
         final List<String> lines = new ArrayList<>();
-        final String counts = outcome() == GateOutcome.PASSED
-                ? NumberFormats.pluralize(passedCount, "confidence interval") + " excluded a regression beyond "
-                        + NumberFormats.percent(threshold)
-                : regressions.size() + " worse, " + doubts.size() + " undecided, " + passedCount + " passed";
-        lines.add("Regression gate: " + outcome() + ". " + counts + '.');
+        lines.add("Regression gate: " + outcome() + ". " + counts() + '.');
         regressions.forEach(line -> lines.add(line + '.'));
         doubts.forEach(line -> lines.add(line + '.'));
-        if (passedCount + regressions.size() + doubts.size() == 0) {
+        if (outcome() == GateOutcome.UNDECIDED && !advice.isEmpty()) {
+            lines.add(advice + '.');
+        }
+        if (passedCount + unchangedRows.size() + regressions.size() + doubts.size() == 0) {
             lines.add("Undecided: no row has a baseline to be compared with.");
         }
         if (outcome() == GateOutcome.PASSED && !unresolvedOptionalMetrics.isEmpty()) {
@@ -138,6 +163,22 @@ public final class RegressionGate {
                     + String.join(", ", new LinkedHashSet<>(unresolvedOptionalMetrics)) + '.');
         }
         return lines;
+    }
+
+    private String counts() {
+        final String unchanged = unchangedRows.isEmpty()
+                ? ""
+                : NumberFormats.pluralize(unchangedRows.size(), "benchmark") + " with unchanged code";
+        if (outcome() != GateOutcome.PASSED) {
+            return Document.joinNonEmpty(
+                    "; ",
+                    regressions.size() + " worse, " + doubts.size() + " undecided, " + passedCount + " passed",
+                    unchanged);
+        }
+        final String excluded =
+                NumberFormats.pluralize(passedCount, "confidence bound") + " excluded a regression beyond "
+                        + thresholds.stream().map(NumberFormats::percent).collect(Collectors.joining(" or "));
+        return Document.joinNonEmpty("; ", passedCount > 0 ? excluded : "", unchanged);
     }
 
     private static String doubt(final MetricComparison comparison) {
@@ -153,9 +194,22 @@ public final class RegressionGate {
                     comparison.value().isUncertain() ? comparison.value() : comparison.baselineValue();
             return value.text() + " is uncertain: " + value.uncertainty().explanation();
         }
-        return comparison.value().isLowerBound()
-                ? "the value is only a lower bound"
-                : comparison.outcomeText() + " does not exclude a regression beyond "
-                        + NumberFormats.percent(comparison.checks().gateThreshold());
+        if (comparison.value().isLowerBound()) {
+            return "the value is only a lower bound";
+        }
+        return comparison.changeInWords() + ", and its " + comparison.boundHeading() + " of " + comparison.boundText()
+                + " does not exclude a regression beyond "
+                + NumberFormats.percent(comparison.checks().gateThreshold())
+                + (lacksPrecision(comparison) ? neededRounds(comparison) : "");
+    }
+
+    private static String neededRounds(final MetricComparison comparison) {
+        if (!comparison.samples().isPaired() || comparison.value().isMerged()) {
+            return "";
+        }
+        final OptionalInt rounds = comparison.roundsToPass();
+        return rounds.isPresent()
+                ? "; it needs about " + rounds.getAsInt() + " rounds"
+                : "; it needs over " + SequentialStoppingRule.MAX_GATE_ROUNDS + " rounds, or a higher --threshold";
     }
 }

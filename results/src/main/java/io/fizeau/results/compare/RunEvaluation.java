@@ -1,6 +1,7 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
@@ -10,14 +11,18 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.validity.Validity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,7 +95,26 @@ public final class RunEvaluation {
                         .equals(run.manifest().comparison().checks().metrics())) {
             throw new ResultsException(evaluation.metricErrors.get(0));
         }
+        requireMatchingThresholds(options, List.of(run));
         return evaluation;
+    }
+
+    /** Throws a {@link ResultsException} for a pattern that matches no benchmark, unless a run has stored it. */
+    static void requireMatchingThresholds(final RunChecks options, final List<Run> runs) {
+        final List<String> errors = options.thresholds()
+                .errors(runs.stream()
+                        .flatMap(run -> run.rows().stream())
+                        .map(row -> row.key().benchmark())
+                        .toList());
+        if (!errors.isEmpty()
+                && runs.stream()
+                        .noneMatch(run -> run.manifest()
+                                .comparison()
+                                .checks()
+                                .thresholds()
+                                .equals(options.thresholds()))) {
+            throw new ResultsException(errors.get(0));
+        }
     }
 
     /** Compares the rows of a run by those of the selected metrics that it has; {@link #metricErrors} names the others. */
@@ -108,10 +132,8 @@ public final class RunEvaluation {
     }
 
     private List<MetricComparison> withLastVerdicts(final List<MetricComparison> current, final String baseline) {
-        final int rounds = run.manifest()
-                .stopping()
-                .map(status -> SequentialStoppingRule.roundsAtLastLook(
-                        status, run.manifest().rounds().finished()))
+        final int rounds = SequentialStoppingRule.of(run.manifest())
+                .map(rule -> rule.roundsAtLastLook(run.manifest().rounds().finished()))
                 .orElse(0);
         final Map<RowKey, List<MetricComparison>> lastTests = rounds == 0
                 ? Map.of()
@@ -145,10 +167,10 @@ public final class RunEvaluation {
     }
 
     private double significance() {
-        return run.manifest()
-                .stopping()
-                .map(status -> SequentialStoppingRule.significance(
-                        status, run.manifest().rounds().finished()))
+        return SequentialStoppingRule.of(run.manifest())
+                .map(rule -> rule.significance(
+                        run.manifest().stopping().orElseThrow().state(),
+                        run.manifest().rounds().finished()))
                 .orElse(ComparisonEngine.SIGNIFICANCE);
     }
 
@@ -247,6 +269,7 @@ public final class RunEvaluation {
     public RegressionGate gate() {
         final RegressionGate gate = new RegressionGate();
         comparisons.forEach(comparison -> gate.add(fullName(comparison.row()), comparison));
+        estimateTimeToPass().ifPresent(gate::advise);
         metricErrors.forEach(gate::addDoubt);
         run.manifest().comparison().uncompared().forEach(name -> gate.addDoubt(name + " was not compared"));
         variantsWithUnusedLibrary().forEach(name -> gate.addDoubt(name + " never loaded the library that it replaces"));
@@ -267,6 +290,44 @@ public final class RunEvaluation {
             }
         }
         return gate;
+    }
+
+    /** Returns a sentence about the time in which more rounds would probably let the undecided rows pass. */
+    private Optional<String> estimateTimeToPass() {
+        Duration extraTime = Duration.ZERO;
+        for (final Scenario scenario : scenarios) {
+            final int extraRounds = scenario.members().stream()
+                    .flatMap(member -> comparisons(member).stream())
+                    .filter(RegressionGate::lacksPrecision)
+                    .flatMapToInt(comparison -> comparison.roundsToPass().stream()
+                            .map(rounds -> rounds - comparison.ratio().pairs()))
+                    .max()
+                    .orElse(0);
+            extraTime = extraTime.plus(roundTime(scenario).multipliedBy(extraRounds));
+        }
+        if (extraTime.isZero()) {
+            return Optional.empty();
+        }
+        final Duration limit = extraTime.plusSeconds(
+                run.manifest().stopping().map(StoppingStatus::timeLimitSeconds).orElse(0L));
+        return Optional.of("Those rounds would take about " + NumberFormats.estimate(extraTime) + " more: "
+                + (design() == ComparisonDesign.SEQUENTIAL
+                        ? "use --time-limit " + (limit.toMinutes() + 1) + 'm'
+                        : "raise --rounds")
+                + ", or give a noisy benchmark its own --threshold PATTERN=PERCENT");
+    }
+
+    /** Sliced forks run at the same time. */
+    private static Duration roundTime(final Scenario scenario) {
+        final Map<Boolean, LongSummaryStatistics> millisBySlicing = scenario.members().stream()
+                .flatMap(member -> member.row().forks().stream().reduce((earlier, later) -> later).stream())
+                .collect(Collectors.partitioningBy(
+                        Slices::isSliced,
+                        Collectors.summarizingLong(fork ->
+                                fork.entry().duration().orElse(Duration.ZERO).toMillis())));
+        return Duration.ofMillis(
+                Math.max(0, Objects.requireNonNull(millisBySlicing.get(true)).getMax())
+                        + Objects.requireNonNull(millisBySlicing.get(false)).getSum());
     }
 
     private Set<String> variantsWithUnusedLibrary() {

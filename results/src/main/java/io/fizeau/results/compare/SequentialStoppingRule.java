@@ -4,14 +4,18 @@ import io.fizeau.results.metric.JarMetrics;
 import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.StoppingState;
-import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,17 +33,34 @@ import java.util.stream.Stream;
  *     gate, a row stops when it has passed or failed that gate.
  */
 public record SequentialStoppingRule(double precision, RunChecks checks) {
+    static final int MAX_GATE_ROUNDS = 100;
+
     private static final List<Integer> ROUNDS_AT_LOOKS = List.of(Verdict.MIN_ROUNDS, 6, 9, 15, 30);
+
+    /** One noisy benchmark blocks a gate, and soon has the run's whole time for itself. */
+    private static final List<Integer> ROUNDS_AT_GATE_LOOKS = List.of(Verdict.MIN_ROUNDS, 7, 14, 30, MAX_GATE_ROUNDS);
+
     private static final int MAX_ROUNDS_FOR_PRECISION = 1_000;
     private static final double PROMISING_P_VALUE = 0.2;
+
+    /** Returns the rule by which a run has stopped, or will; empty if its rounds are fixed. */
+    static Optional<SequentialStoppingRule> of(final Manifest manifest) {
+        return manifest.stopping()
+                .map(status -> new SequentialStoppingRule(
+                        status.precision(), manifest.comparison().checks()));
+    }
+
+    private List<Integer> roundsAtLooks() {
+        return checks.failOnRegression() ? ROUNDS_AT_GATE_LOOKS : ROUNDS_AT_LOOKS;
+    }
 
     /**
      * Returns the significance level of a run's last analysis. That at the time limit replaces all the looks that remain, and
      * so has their levels too: 5% after four rounds, and 4% after five or six.
      */
-    static double significance(final StoppingStatus status, final int finishedRounds) {
-        final long looks = status.state() == StoppingState.TIME_LIMIT && status.precision() == 0
-                ? ROUNDS_AT_LOOKS.stream()
+    double significance(final StoppingState state, final int finishedRounds) {
+        final long looks = state == StoppingState.TIME_LIMIT && precision == 0
+                ? roundsAtLooks().stream()
                         .filter(look -> look >= finishedRounds)
                         .count()
                 : 1;
@@ -47,11 +68,11 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
     }
 
     /** Returns the number of rounds at the latest interim analysis, or 0 if there was none. */
-    static int roundsAtLastLook(final StoppingStatus status, final int finishedRounds) {
-        if (status.precision() > 0) {
+    int roundsAtLastLook(final int finishedRounds) {
+        if (precision > 0) {
             return finishedRounds < Verdict.MIN_ROUNDS ? 0 : finishedRounds;
         }
-        return ROUNDS_AT_LOOKS.stream().filter(look -> look <= finishedRounds).reduce(0, Math::max);
+        return roundsAtLooks().stream().filter(look -> look <= finishedRounds).reduce(0, Math::max);
     }
 
     /** Returns the number of rounds after which the next interim analysis takes place, or 0 if there is none. */
@@ -59,7 +80,7 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
         if (precision > 0) {
             return finishedRounds < MAX_ROUNDS_FOR_PRECISION ? Math.max(Verdict.MIN_ROUNDS, finishedRounds + 1) : 0;
         }
-        return ROUNDS_AT_LOOKS.stream()
+        return roundsAtLooks().stream()
                 .filter(look -> look > finishedRounds)
                 .findFirst()
                 .orElse(0);
@@ -77,6 +98,24 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
                                 .map(ScenarioMember::key)
                         : Stream.of(comparison.row(), comparison.baseline()))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the rows that go on after the first round: all but those of the scenarios whose code is {@linkplain Verdict#UNCHANGED unchanged}. */
+    public Set<RowKey> rowsAfterFirstRound(final Run run) {
+        final Set<RowKey> rows = run.rows().stream().map(Row::key).collect(Collectors.toCollection(HashSet::new));
+        if (run.rows().stream().anyMatch(ComparisonEngine::ranUnchangedCodeOnce)) {
+            final RunEvaluation evaluation = RunEvaluation.interim(run);
+            for (final Scenario scenario : evaluation.scenarios()) {
+                final Set<Verdict> verdicts = scenario.members().stream()
+                        .flatMap(member -> evaluation.comparisons(member).stream())
+                        .map(MetricComparison::verdict)
+                        .collect(Collectors.toSet());
+                if (verdicts.equals(Set.of(Verdict.UNCHANGED))) {
+                    scenario.members().forEach(member -> rows.remove(member.key()));
+                }
+            }
+        }
+        return rows;
     }
 
     private boolean comparesTail(final RunEvaluation evaluation, final RowKey row) {

@@ -1,7 +1,9 @@
 package io.fizeau.results.run;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The manifest entry of one fork.
@@ -14,6 +16,7 @@ import java.util.Map;
  * @param reason the failure reason, otherwise empty.
  * @param notes additional metadata, such as the CPU affinity.
  * @param findings what the fork reported about itself, also if it failed.
+ * @param duration the time from its start to its end, which includes the slices of other forks; empty if it is unknown.
  */
 public record ForkEntry(
         int index,
@@ -23,7 +26,8 @@ public record ForkEntry(
         boolean ok,
         String reason,
         Map<String, String> notes,
-        List<ForkFinding> findings) {
+        List<ForkFinding> findings,
+        Optional<Duration> duration) {
 
     /** The note of a fork that the interruption of its run aborted. Such a fork has not failed by itself. */
     public static final String INTERRUPTED_NOTE = "interrupted";

@@ -13,8 +13,12 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.suite.DescriptorCatalog;
 import io.fizeau.results.suite.SuiteDescriptor;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,9 +108,12 @@ final class ManifestReader {
 
     private static RunChecks checks(final JsonNode node) {
         final double threshold = number(node, "threshold");
+        final JsonNode patterns = node.path("benchmarkThresholds");
+        final Map<String, Double> byPattern = new LinkedHashMap<>();
+        patterns.fieldNames().forEachRemaining(pattern -> byPattern.put(pattern, number(patterns, pattern)));
         return new RunChecks(
                 texts(node.path("metrics")),
-                Double.isNaN(threshold) ? 0 : threshold,
+                new Thresholds(Double.isNaN(threshold) ? 0 : threshold, byPattern),
                 flag(node, "failOnRegression", false),
                 flag(node, "strict", false));
     }
@@ -222,9 +229,19 @@ final class ManifestReader {
                     node.path("findings")
                             .valueStream()
                             .map(ManifestReader::finding)
-                            .toList()));
+                            .toList(),
+                    duration(node)));
         }
         return List.copyOf(entries);
+    }
+
+    private static Optional<Duration> duration(final JsonNode fork) {
+        try {
+            return Optional.of(
+                    Duration.between(Instant.parse(text(fork, "startedAt")), Instant.parse(text(fork, "endedAt"))));
+        } catch (final DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     /** Reads an unknown impact as a violation, so that a damaged finding cannot leave its row valid. */

@@ -1,7 +1,8 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.document.NumberParser;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The options that decide a run's verdicts and exit status. The manifest stores them, so that every later command judges the
@@ -9,11 +10,12 @@ import java.util.List;
  *
  * @param metrics the values of {@code --metric}: the IDs of metrics, and the directions of auxiliary counters, such as
  *     {@code pollsMade=higher}.
- * @param threshold the gate's threshold or else the equivalence margin, as a fraction of at most 1; 0 for the defaults.
+ * @param thresholds the gate's thresholds, or else the equivalence margins.
  * @param failOnRegression whether the regression gate decides the exit status.
  * @param strict whether an invalid row fails the run.
  */
-public record RunChecks(List<String> metrics, double threshold, boolean failOnRegression, boolean strict) {
+public record RunChecks(
+        List<String> metrics, @JsonUnwrapped Thresholds thresholds, boolean failOnRegression, boolean strict) {
     /** The primary metrics with their default thresholds, and no gate. */
     public static final RunChecks DEFAULT = new RunChecks(List.of(), 0, false, false);
 
@@ -23,26 +25,20 @@ public record RunChecks(List<String> metrics, double threshold, boolean failOnRe
     /** What a shared host can exclude within minutes; see {@code docs/decisions/0038-the-gate-fails-closed.md}. */
     private static final double DEFAULT_GATE_THRESHOLD = 0.10;
 
-    /** Copies the list, and throws {@link ResultsException} if the threshold is out of range. */
+    /** Copies the list. */
     public RunChecks {
         metrics = List.copyOf(metrics);
-        if (!(threshold >= 0 && threshold <= 1)) {
-            throw new ResultsException("threshold " + threshold + " must be greater than 0 and at most 1 (100 %)");
-        }
     }
 
-    /**
-     * Parses the value of {@code --threshold}, and returns it as a fraction.
-     *
-     * @throws ResultsException if it is malformed or out of range.
-     */
-    public static double parseThreshold(final String text) {
-        final double percent = NumberParser.percent(text);
-        if (!(percent > 0 && percent <= 100)) {
-            throw new ResultsException("--threshold " + text
-                    + " is not allowed: it takes more than 0% and at most 100%, with the percent sign");
-        }
-        return percent / 100;
+    /** Creates checks with one threshold for all benchmarks: a fraction, or 0 for the defaults. */
+    public RunChecks(
+            final List<String> metrics, final double threshold, final boolean failOnRegression, final boolean strict) {
+        this(metrics, new Thresholds(threshold, Map.of()), failOnRegression, strict);
+    }
+
+    /** Returns the checks of one row, with the threshold of its benchmark. */
+    public RunChecks of(final RowKey row) {
+        return new RunChecks(metrics, thresholds.of(row.benchmark()), failOnRegression, strict);
     }
 
     /** Returns the IDs that replace the primary metrics; empty if none do. */
@@ -60,7 +56,7 @@ public record RunChecks(List<String> metrics, double threshold, boolean failOnRe
 
     /** Returns the regression beyond which the gate fails, and which it must exclude to pass, as a fraction. */
     public double gateThreshold() {
-        return threshold > 0 ? threshold : DEFAULT_GATE_THRESHOLD;
+        return thresholds.threshold() > 0 ? thresholds.threshold() : DEFAULT_GATE_THRESHOLD;
     }
 
     /** Returns the equivalence margin of a metric. A slowdown that a gate tolerates is still a slowdown. */
@@ -68,6 +64,6 @@ public record RunChecks(List<String> metrics, double threshold, boolean failOnRe
         if (failOnRegression) {
             return Math.min(defaultMargin, gateThreshold());
         }
-        return threshold > 0 ? threshold : defaultMargin;
+        return thresholds.threshold() > 0 ? thresholds.threshold() : defaultMargin;
     }
 }

@@ -174,7 +174,8 @@ public final class RunReader {
                     false,
                     problem,
                     entry.notes(),
-                    entry.findings());
+                    entry.findings(),
+                    entry.duration());
             return new ForkResult(failedEntry, Optional.empty(), 0);
         }
     }
@@ -216,8 +217,8 @@ public final class RunReader {
                         .reserve(RunMemoryBudget.FORK_BYTES
                                 * result.primary().forks().size());
                 for (int forkIndex = 0; forkIndex < result.primary().forks().size(); forkIndex++) {
-                    final ForkEntry entry =
-                            new ForkEntry(index++, 0, file.getKey().fileName(), row, true, "", Map.of(), List.of());
+                    final ForkEntry entry = new ForkEntry(
+                            index++, 0, file.getKey().fileName(), row, true, "", Map.of(), List.of(), Optional.empty());
                     rows.computeIfAbsent(row, key -> new ArrayList<>())
                             .add(new ForkResult(entry, Optional.of(result), forkIndex));
                 }

@@ -45,6 +45,9 @@ public record Variant(
     /** The note of a fork that ran neither the replaced library that the user named, nor any other that differs. */
     public static final String UNUSED_LIBRARY_NOTE = "unusedLibrary";
 
+    /** The note of a fork that cannot have met any of the classes in which the variants differ. */
+    public static final String UNCHANGED_NOTE = "codeUnchanged";
+
     /** Returns a copy with the metadata of the client's and the server's JVM. */
     public Variant withJvms(final Map<String, String> clientJvm, final Map<String, String> serverJvm) {
         return new Variant(

@@ -26,12 +26,16 @@ public final class DetectableEffect {
      */
     public static double ofStandardError(
             final double standardError, final double degreesOfFreedom, final int comparisonCount) {
+        return oneSided(standardError, degreesOfFreedom, SIGNIFICANCE / 2 / Math.max(1, comparisonCount));
+    }
+
+    /** Returns the same for a one-sided test at the given significance level. */
+    public static double oneSided(final double standardError, final double degreesOfFreedom, final double alpha) {
         if (Double.isNaN(standardError) || !(degreesOfFreedom > 0)) {
             return Double.NaN;
         }
         final TDistribution t = TDistribution.of(degreesOfFreedom);
-        final double quantiles = t.inverseSurvivalProbability(SIGNIFICANCE / 2 / Math.max(1, comparisonCount))
-                + t.inverseSurvivalProbability(1 - POWER);
+        final double quantiles = t.inverseSurvivalProbability(alpha) + t.inverseSurvivalProbability(1 - POWER);
         return Math.expm1(quantiles * standardError);
     }
 }

@@ -5,6 +5,7 @@ import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
@@ -37,6 +38,7 @@ final class JarDocument {
         this.names = new JarRows(run);
         final Comparator<MetricComparison> largestFirst = Comparator.comparing(
                         (MetricComparison comparison) -> !comparison.verdict().isDifference())
+                .thenComparing(comparison -> comparison.verdict() == Verdict.UNCHANGED)
                 .thenComparingDouble(comparison -> -Math.abs(comparison.logRegression()));
         this.comparisons = evaluation.comparisons().stream()
                 .collect(Collectors.groupingBy(MetricComparison::row, LinkedHashMap::new, Collectors.toList()))

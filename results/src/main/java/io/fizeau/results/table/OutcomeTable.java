@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
@@ -68,6 +69,14 @@ final class OutcomeTable {
             columns.put(
                     GridColumn.left(DiagnosisText.HEADING), member -> DiagnosisText.label(evaluation, member.row()));
         }
+        ComparisonTable.boundColumn(members.stream()
+                        .flatMap(member -> leadComparison(member).stream())
+                        .toList())
+                .ifPresent(column -> columns.put(
+                        column,
+                        member -> leadComparison(member)
+                                .map(MetricComparison::boundText)
+                                .orElse("")));
         final boolean hasOutcomes =
                 members.stream().anyMatch(member -> !outcome(member).isEmpty());
         if (hasOutcomes || columns.isEmpty()) {

@@ -59,9 +59,7 @@ record ResponseSummary(String name, List<ForkResult> blocks) {
         final long sent = total("requests") + unanswered;
         return name + ": " + NumberFormats.bytes(Math.round(meanBytes())) + " each, with headers; "
                 + NumberFormats.pluralize(sent, "request")
-                + (unanswered == 0
-                        ? ""
-                        : ", " + unanswered + " unanswered (" + NumberFormats.percent((double) unanswered / sent) + ')')
+                + (unanswered == 0 ? "" : ", " + unanswered + " unanswered")
                 + ", " + NumberFormats.pluralize(total("reconnects"), "orderly reconnect");
     }
 

@@ -324,7 +324,11 @@ final class ValidityRules {
 
     /** The row stays valid, because its values include the repetitions, and a gate must be able to fail on it. */
     private static Stream<Finding> checkUnansweredRequests(final Run run, final Row row) {
-        final double share = RowMetrics.value(row, Metrics.UNANSWERED).forks().median();
+        final double share = row.successfulForks().stream()
+                .mapToDouble(RowMetrics.read(row, Metrics.UNANSWERED)::valueIn)
+                .filter(Double::isFinite)
+                .average() // as in comparisons
+                .orElse(0);
         return share > Saturation.MAX_OVERFLOW
                 ? Stream.of(Finding.warning(
                         FindingKind.DELIVERY_FAULT,

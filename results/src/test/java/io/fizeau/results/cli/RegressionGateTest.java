@@ -8,12 +8,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
+import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.run.Thresholds;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -81,6 +83,43 @@ class RegressionGateTest {
         assertThat(execute("show", run, "--metric=p99", "--fail-on-regression=false")
                         .status())
                 .isZero();
+    }
+
+    @Test
+    void shouldApplyTheLastThresholdWhosePatternMatches() {
+        RunChecks checks = new RunChecks(List.of("p50"), Thresholds.parse(List.of("5%", "RoundTrip=50%")), true, false);
+        Path run = run(StoredSuites.ROUND_TRIP, checks, metric -> 1.2).write();
+
+        assertThat(execute("show", run).status()).isZero();
+        assertThat(execute("show", run, "--threshold=50%,Round=40%,Trip=15%").status())
+                .isEqualTo(ExitStatus.FAILED);
+        assertThat(execute("show", run, "--threshold=Trip=15%,Round=40%").status())
+                .isZero();
+        assertThat(List.of("Other=50%", "(=5%", "5%,6%", "Round=5"))
+                .allSatisfy(text -> assertThat(
+                                execute("show", run, "--threshold=" + text).status())
+                        .isEqualTo(ExitStatus.BAD_INPUT));
+    }
+
+    @Test
+    void shouldPassByTheOneSidedBoundThatTheTablePrints() {
+        int[] round = {0};
+        Path run = run(
+                        StoredSuites.ROUND_TRIP,
+                        GATE,
+                        metric -> metric.equals(Metrics.P50) ? Math.pow(1.05, round[0]++ % 2 * 2 - 1) : 1)
+                .write();
+        MetricComparison p50 =
+                RunEvaluation.of(RunReader.read(run)).comparisons().get(0);
+
+        assertThat(p50.ratio().high()).isGreaterThan(p50.bounds().high());
+        assertThat(execute("show", run).out()).contains("97.5% bound", p50.boundText());
+        assertThat(execute("show", run, "--threshold=" + (100 * p50.bounds().high() - 99.99) + '%')
+                        .status())
+                .isZero();
+        assertThat(execute("show", run, "--threshold=" + (100 * p50.bounds().high() - 100.01) + '%')
+                        .status())
+                .isEqualTo(ExitStatus.INVALID);
     }
 
     @Test

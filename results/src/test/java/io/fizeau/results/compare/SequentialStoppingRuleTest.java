@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.StoppingState;
-import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.MetricDirection;
 import java.util.Arrays;
@@ -78,8 +77,7 @@ class SequentialStoppingRuleTest {
         for (int look = rule.roundsAtNextLook(0); look > 0; look = rule.roundsAtNextLook(look)) {
             int rounds = Math.min(look, roundsAtTimeLimit);
             boolean isLast = rounds == roundsAtTimeLimit;
-            double significance = SequentialStoppingRule.significance(
-                    new StoppingStatus(0, 1, isLast ? StoppingState.TIME_LIMIT : StoppingState.RUNNING), rounds);
+            double significance = rule.significance(isLast ? StoppingState.TIME_LIMIT : StoppingState.RUNNING, rounds);
             double[] baseline = new double[rounds];
             Arrays.fill(baseline, 1);
             RatioEstimate ratio = RatioEstimate.paired(baseline, Arrays.copyOf(candidate, rounds))

@@ -2,23 +2,17 @@ package io.fizeau.bench.common.settings;
 
 import io.fizeau.results.run.Variant;
 import java.io.IOException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -34,12 +28,6 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
     /** Replaces nothing. */
     public static final LibrarySwap NONE = new LibrarySwap(List.of(), List.of());
 
-    private static final String OPTION_PREFIX = "-Xlog:class+load=info,class+init=info:file=";
-    private static final String OPTION_SUFFIX = ":none:filecount=0";
-    private static final String LOG_SUFFIX = ".classes";
-    private static final Pattern LOADED = Pattern.compile("(\\S+) source: file:(.*)");
-    private static final Pattern INITIALIZED = Pattern.compile(" Initializing '([^']+)'");
-
     /** The files that the build of an uber-jar drops or merges. */
     private static final Pattern METADATA =
             Pattern.compile("META-INF/(?!native/).*|.*module-info.class|LICENSE.*|NOTICE.*|THIRD-PARTY");
@@ -52,14 +40,7 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
 
     /** Returns the JVM options with which each process logs its classes into a directory; none if nothing is replaced. */
     public List<String> jvmOptions(final Path directory) {
-        return libraries.isEmpty()
-                ? List.of()
-                : List.of(OPTION_PREFIX + directory.resolve("%p" + LOG_SUFFIX) + OPTION_SUFFIX);
-    }
-
-    /** Returns whether a JVM option is one of {@link #jvmOptions}. */
-    public static boolean isOwnOption(final String option) {
-        return option.startsWith(OPTION_PREFIX) && option.endsWith(LOG_SUFFIX + OPTION_SUFFIX);
+        return libraries.isEmpty() ? List.of() : List.of(ClassLoadLog.jvmOption(directory));
     }
 
     /** Returns the fork's note with the libraries that the logged processes used, and that differ from the originals. */
@@ -67,7 +48,7 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
         if (libraries.isEmpty()) {
             return Map.of();
         }
-        final Set<Path> sources = sources(directory);
+        final Set<Path> sources = ClassLoadLog.read(directory).usedSources();
         final Map<String, Long> originalCrcs = crcs(originals);
         final StringJoiner usedLibraries = new StringJoiner(" ");
         final Map<Path, Map<String, Long>> crcsByLibrary = new LinkedHashMap<>();
@@ -112,29 +93,6 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
             }
         }
         return contained;
-    }
-
-    /** Returns the jars with an initialized class. The verifier also loads classes whose code never runs. */
-    private static Set<Path> sources(final Path directory) throws IOException {
-        final Set<Path> sources = new HashSet<>();
-        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, '*' + LOG_SUFFIX)) {
-            for (final Path log : logs) {
-                final String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
-                final Set<String> initialized = INITIALIZED
-                        .matcher(text)
-                        .results()
-                        .map(match -> match.group(1).replace('/', '.'))
-                        .collect(Collectors.toSet());
-                for (final String line : text.lines().toList()) {
-                    final Matcher loaded = LOADED.matcher(line);
-                    if (loaded.matches() && initialized.contains(loaded.group(1))) {
-                        sources.add(Path.of(
-                                URLDecoder.decode(loaded.group(2).replace("+", "%2B"), StandardCharsets.UTF_8)));
-                    }
-                }
-            }
-        }
-        return sources;
     }
 
     /** Returns the checksum of each file in the jars of a class path. */

@@ -40,7 +40,9 @@ import io.fizeau.bench.coordinator.progress.ProgressListeners;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
 import io.fizeau.bench.coordinator.run.ProfileRunner;
 import io.fizeau.bench.coordinator.run.RunListener;
+import io.fizeau.bench.coordinator.runfolder.Redaction;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
+import io.fizeau.bench.coordinator.runfolder.RunRedaction;
 import io.fizeau.bench.coordinator.source.PreparedVariant;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.coordinator.sweep.SweepPlan;
@@ -52,6 +54,8 @@ import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.compare.GateOutcome;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
@@ -65,7 +69,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Prints the plan of every kind of experiment, and selects the display of its progress. */
-record PlanPrinter(RunContext context) implements RunListener {
+final class PlanPrinter implements RunListener {
+    private final RunContext context;
+    private Redaction redaction = Redaction.NONE; // that of the plan; written by the thread of the run
+
+    PlanPrinter(final RunContext context) {
+        this.context = context;
+    }
+
     @Override
     public void onPlan(final Plan plan, final List<PreparedVariant> variants, final EtaEstimator eta) {
         printSummary(plan, variants, eta);
@@ -79,6 +90,19 @@ record PlanPrinter(RunContext context) implements RunListener {
         } else if (plan.rows() instanceof JarPlan rows) {
             printFolder(plan.experiment());
             printBenchmarks(plan.experiment(), rows);
+        }
+    }
+
+    @Override
+    public void onUnchanged(final Plan plan, final List<PreparedVariant> variants) {
+        redaction = RunRedaction.of(plan);
+        println("Nothing was measured: "
+                + variants.stream().map(variant -> variant.definition().build()).collect(Collectors.joining(" and "))
+                + " have identical code and settings.");
+        println("If you expected a change, build again. To measure them anyway, add --rounds " + Verdict.MIN_ROUNDS
+                + '.');
+        if (plan.checks().failOnRegression()) {
+            println("Regression gate: " + GateOutcome.PASSED + ". The code is unchanged.");
         }
     }
 
@@ -97,6 +121,7 @@ record PlanPrinter(RunContext context) implements RunListener {
     }
 
     private void printSummary(final Plan plan, final List<PreparedVariant> variants, final EtaEstimator eta) {
+        redaction = RunRedaction.of(plan);
         if (plan.rows() instanceof SuitePlan rows) {
             WorkloadText.describe(
                             rows.workload(),
@@ -364,6 +389,6 @@ record PlanPrinter(RunContext context) implements RunListener {
     }
 
     private void println(final String line) {
-        context.out().println(line);
+        context.out().println(redaction.redactText(line));
     }
 }

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.experiment;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.core.settings.RequestOptions;
+import io.fizeau.results.run.Thresholds;
 import io.fizeau.results.slo.SloLimit;
 import io.fizeau.transports.http.HttpClientOptions;
 import java.time.Duration;
@@ -408,13 +409,17 @@ public final class ExperimentKeys {
             ValueType.LIST,
             "ID",
             "the metrics to compare, such as p99.9, or COUNTER=higher|lower|ignore for a jar's @AuxCounters; default: the primary metrics of each suite");
-    public static final ExperimentKey<Double> THRESHOLD = register(
+    public static final ExperimentKey<Thresholds> THRESHOLD = register(
             "threshold",
             FOR_RUN,
             OptionGroup.VERDICT,
-            ValueType.single(0.0, (name, text) -> OptionValues.parseThreshold(text), OptionValues::percentText),
-            "PERCENT",
-            "the regression that the gate tolerates or, without a gate, the equivalence margin, such as 2%; default: 10% for the gate and for tails, otherwise 3%");
+            ValueType.of(
+                    ValueArity.COMMA_SEPARATED,
+                    Thresholds.DEFAULT,
+                    (name, texts) -> OptionValues.parseThresholds(texts),
+                    OptionValues::thresholdsText),
+            "[PATTERN=]PERCENT",
+            "the regression that the gate tolerates or, without a gate, the equivalence margin, such as 2%, or Parser=20% for the benchmarks that match; default: 10% for the gate and for tails, otherwise 3%");
     public static final ExperimentKey<Boolean> STRICT =
             register("strict", FOR_RUN, OptionGroup.VERDICT, ValueType.FLAG, "", "exit with 3 if a row is invalid");
     public static final ExperimentKey<Boolean> FLAMEGRAPH = register(

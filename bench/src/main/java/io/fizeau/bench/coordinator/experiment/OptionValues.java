@@ -4,10 +4,12 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Quantity;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.run.ResultsException;
-import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.Thresholds;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
+import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /** Parses and formats the percentages, durations and labels of options. Invalid text causes a {@link TransportException}. */
@@ -33,13 +35,25 @@ public final class OptionValues {
         return percent / 100;
     }
 
-    /** Parses {@code --threshold} as {@code show} and {@code compare} do, and returns it as a fraction. */
-    static double parseThreshold(final String text) {
+    /** Parses {@code --threshold} as {@code show} and {@code compare} do. */
+    static Thresholds parseThresholds(final List<String> texts) {
         try {
-            return RunChecks.parseThreshold(text);
+            return Thresholds.parse(texts);
         } catch (final ResultsException e) {
             throw TransportException.badRequest(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Returns the text from which {@link #parseThresholds} reads the values, separated by commas. */
+    static String thresholdsText(final Thresholds thresholds) {
+        final StringJoiner text = new StringJoiner(",");
+        if (thresholds.threshold() > 0) {
+            text.add(percentText(thresholds.threshold()));
+        }
+        thresholds
+                .benchmarkThresholds()
+                .forEach((pattern, fraction) -> text.add(pattern + '=' + percentText(fraction)));
+        return text.toString();
     }
 
     /** Returns the text from which {@link #parseFraction} reads a fraction, such as {@code 0.5%}. */

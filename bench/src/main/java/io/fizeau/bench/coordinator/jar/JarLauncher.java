@@ -8,6 +8,7 @@ import io.fizeau.bench.agent.SliceGate;
 import io.fizeau.bench.agent.WarmUpMonitor;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuTopology;
+import io.fizeau.bench.common.settings.ClassLoadLog;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.engine.ForkLauncher;
 import io.fizeau.bench.engine.ForkOutcome;
@@ -17,15 +18,18 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.SliceTime;
 import io.fizeau.bench.engine.SlicedFork;
 import io.fizeau.core.host.Cgroups;
+import io.fizeau.results.run.RowKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.annotations.Mode;
 
@@ -39,6 +43,9 @@ final class JarLauncher implements ForkLauncher {
 
     /** The slowest invocation in the lone forks of each scenario. Its control runs before its slices. */
     private final Map<String, Long> invocationNsByScenario = new HashMap<>();
+
+    /** The benchmarks of which any fork, even one of the control, may have met a changed class. */
+    private final Set<RowKey> affectedBenchmarks = new HashSet<>();
 
     private final JarPlan plan;
     private final AgentWorkspace workspace;
@@ -158,10 +165,22 @@ final class JarLauncher implements ForkLauncher {
                     directory,
                     fork,
                     plan.arguments().options(),
-                    folder);
+                    folder,
+                    log -> isUnaffected(fork, log));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start a fork: " + e.getMessage(), e);
         }
+    }
+
+    private boolean isUnaffected(final JarFork fork, final ClassLoadLog log) {
+        final JarBenchmark benchmark = fork.benchmark();
+        if (plan.difference(fork)
+                .map(code ->
+                        code.mayAffect(log.loadedClasses(), benchmark.params().values()))
+                .orElse(true)) {
+            affectedBenchmarks.add(benchmark.key());
+        }
+        return !affectedBenchmarks.contains(benchmark.key());
     }
 
     private Properties settings(
@@ -181,7 +200,10 @@ final class JarLauncher implements ForkLauncher {
         }
         arguments.addAll(plan.arguments().passedOn());
         final List<String> jvmArgs = new ArrayList<>(benchmark.jvmArgs(fork.variant()));
-        jvmArgs.addAll(fork.variant().swap().jvmOptions(directory));
+        jvmArgs.addAll(
+                plan.difference(fork).isPresent()
+                        ? List.of(ClassLoadLog.jvmOption(directory))
+                        : fork.variant().swap().jvmOptions(directory));
         jvmArgs.addAll(jvmOptions);
         final Properties settings = new Properties();
         ForkFile.putList(settings, JmhMain.ARGUMENT, arguments);

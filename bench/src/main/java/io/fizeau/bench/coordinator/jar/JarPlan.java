@@ -49,22 +49,27 @@ public final class JarPlan implements RowPlan {
     private final Map<PlannedRow, JarFork> forks = new LinkedHashMap<>();
     private final Map<String, String> omissions = new LinkedHashMap<>();
     private final Map<String, String> uncompared = new LinkedHashMap<>();
+    private final Set<RowKey> redeclaredBenchmarks = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
     private final Schedule schedule;
     private final String baseline;
+    private final Optional<CodeDifference> difference;
 
     /**
      * Plans a run. All variants use the iterations that the annotations of the last one declare.
      *
+     * @param difference empty if every benchmark must be measured.
      * @param dispatch selects every n-th benchmark. Its parts cover each benchmark once.
      * @throws TransportException if the variants have no selected benchmark in common.
      */
     JarPlan(
             final List<JarCatalog> catalogs,
+            final Optional<CodeDifference> difference,
             final Experiment experiment,
             final RoundPolicy policy,
             final DispatchSettings dispatch) {
         this.arguments = experiment.jarArguments();
+        this.difference = difference;
         this.baseline = experiment.get(BASELINE);
         final Map<RowKey, Map<JarCatalog, JarBenchmark>> benchmarks = select(catalogs);
         final JarRows names = new JarRows(benchmarks.keySet());
@@ -80,6 +85,13 @@ public final class JarPlan implements RowPlan {
             final List<PlannedRow> rows =
                     addRows(key, names.name(key), byVariant, experiment.get(ADAPTIVE), policy.rounds());
             scenarios.add(rows);
+            if (byVariant.values().stream()
+                            .map(benchmark -> benchmark.entry().toLine())
+                            .distinct()
+                            .count()
+                    > 1) {
+                redeclaredBenchmarks.add(key);
+            }
             if (policy.isSliced()) {
                 rows.stream()
                         .flatMap(row -> fork(row).unslicedReason(arguments.options()).stream())
@@ -121,6 +133,11 @@ public final class JarPlan implements RowPlan {
     }
 
     private void addNotes(final Experiment experiment) {
+        difference
+                .filter(any -> !isUnchanged())
+                .ifPresent(code -> notes.add("Only " + code.classCount()
+                        + (code.classCount() == 1 ? " class differs" : " classes differ")
+                        + ". A benchmark that loads no such class ends after one round; --rounds measures all."));
         if (!uncompared.isEmpty() && experiment.get(FAIL_ON_REGRESSION)) {
             notes.add(
                     "The gate cannot pass without what is not compared. After '--', set it with -bm, -t or -p, or exclude it with -e.");
@@ -224,6 +241,19 @@ public final class JarPlan implements RowPlan {
     @Override
     public String baseline() {
         return baseline;
+    }
+
+    @Override
+    public boolean isUnchanged() {
+        return uncompared.isEmpty()
+                && difference.filter(code -> code.classCount() == 0).isPresent()
+                && forks.values().stream().allMatch(fork -> difference(fork).isPresent());
+    }
+
+    /** Returns the classes that could change a fork's result; empty if its benchmark must be measured anyway. */
+    Optional<CodeDifference> difference(final JarFork fork) {
+        return difference.filter(
+                any -> !redeclaredBenchmarks.contains(fork.benchmark().key()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.jar;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.agent.WarmUpMonitor;
+import io.fizeau.bench.common.settings.ClassLoadLog;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.source.JmhLog;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
@@ -11,6 +12,7 @@ import io.fizeau.bench.engine.ForkProcess;
 import io.fizeau.bench.engine.ProcessTree;
 import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.options.Options;
@@ -39,19 +42,22 @@ final class JarProcess implements ForkProcess {
     private final JarFork fork;
     private final Options options;
     private final RunFolder folder;
+    private final Predicate<ClassLoadLog> isUnaffected;
 
     JarProcess(
             final Process process,
             final Path directory,
             final JarFork fork,
             final Options options,
-            final RunFolder folder) {
+            final RunFolder folder,
+            final Predicate<ClassLoadLog> isUnaffected) {
         this.process = process;
         this.processes = new ProcessTree(List.of(process.toHandle()));
         this.directory = directory;
         this.fork = fork;
         this.options = options;
         this.folder = folder;
+        this.isUnaffected = isUnaffected;
     }
 
     @Override
@@ -104,7 +110,11 @@ final class JarProcess implements ForkProcess {
             final RunResult result = JsonResults.read(ForkFile.RESULT.in(directory), fork.measurement(), warmUp);
             return failure.withResult(result, "")
                     .withNotes(notes(result, warmUp))
-                    .withNotes(fork.variant().swap().notes(directory));
+                    .withNotes(fork.variant().swap().notes(directory))
+                    .withNotes(
+                            isUnaffected.test(ClassLoadLog.read(directory))
+                                    ? Map.of(Variant.UNCHANGED_NOTE, "true")
+                                    : Map.of());
         } catch (final IOException e) {
             return failure.withResult(null, "JMH's result cannot be read: " + e.getMessage());
         }

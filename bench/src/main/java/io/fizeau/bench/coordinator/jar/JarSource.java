@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.jar;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BUILD_COMMAND;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
@@ -10,6 +11,7 @@ import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.RoundPolicy;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.ForkJvm;
@@ -40,6 +42,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -145,7 +148,20 @@ public final class JarSource implements BenchmarkSource {
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
-        return (planned, policy, host) -> new JarPlan(catalogs, planned, policy, context.dispatch());
+        return (planned, policy, host) ->
+                new JarPlan(catalogs, difference(planned, policy), planned, policy, context.dispatch());
+    }
+
+    /** A user who sets the rounds or a precision wants the scores, whatever has changed. */
+    private Optional<CodeDifference> difference(final Experiment planned, final RoundPolicy policy) {
+        try {
+            return policy.timeLimit().isEmpty() || planned.has(PRECISION)
+                    ? Optional.empty()
+                    : CodeDifference.of(
+                            catalogs.stream().map(JarCatalog::variant).toList());
+        } catch (final IOException e) {
+            throw unchecked(e);
+        }
     }
 
     /** A dry run uses the given jar in place of a revision that is not built. */

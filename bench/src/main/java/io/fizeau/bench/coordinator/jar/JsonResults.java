@@ -3,7 +3,7 @@ package io.fizeau.bench.coordinator.jar;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.agent.WarmUpMonitor;
-import io.fizeau.bench.common.settings.LibrarySwap;
+import io.fizeau.bench.common.settings.ClassLoadLog;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
@@ -159,7 +159,7 @@ final class JsonResults {
                 .forEach(param -> workload.put(param.getKey(), param.getValue().asText(), 0));
         final List<String> jvmArgs = new ArrayList<>();
         json.path("jvmArgs").forEach(option -> jvmArgs.add(option.asText()));
-        jvmArgs.removeIf(LibrarySwap::isOwnOption);
+        jvmArgs.removeIf(ClassLoadLog::isOwnOption);
         final int threads = json.path("threads").asInt();
         return new BenchmarkParams(
                 json.path("benchmark").asText(),

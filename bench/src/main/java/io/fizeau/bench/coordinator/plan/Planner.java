@@ -21,6 +21,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.compare.Verdict;
@@ -68,6 +69,14 @@ public final class Planner {
             METRIC.rejectIf(
                     !rows.comparableMetrics().contains(id),
                     id + " is not one of " + String.join(", ", rows.comparableMetrics()));
+        }
+        final List<String> errors = experiment
+                .get(THRESHOLD)
+                .errors(rows.schedule().rows().stream()
+                        .map(PlannedRow::benchmark)
+                        .toList());
+        if (!errors.isEmpty()) {
+            throw new ExperimentException(THRESHOLD.name(), errors.get(0));
         }
         if (experiment.get(FAIL_ON_REGRESSION)) {
             if (rows.schedule().rows().stream().anyMatch(row -> row.rounds() < Verdict.MIN_ROUNDS)) {

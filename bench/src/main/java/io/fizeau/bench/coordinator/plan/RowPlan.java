@@ -24,6 +24,11 @@ public interface RowPlan {
     /** Maps each transport or benchmark that is not measured, or only in part, to the reason. */
     Map<String, String> skipped();
 
+    /** Returns whether the variants are different builds with identical code and settings, so that nothing needs measuring. */
+    default boolean isUnchanged() {
+        return false;
+    }
+
     /** Returns whether any row is compared with another. */
     boolean hasComparison();
 

@@ -92,6 +92,10 @@ public final class Pipeline {
 
             final Plan plan = Planner.plan(source.experiment(), source.catalog(), host);
             final List<PreparedVariant> variants = source.prepare(plan);
+            if (plan.rows().isUnchanged()) {
+                listener.onUnchanged(plan, variants);
+                return ExitStatus.OK;
+            }
             if (context.isDryRun()) {
                 return printPlan(plan, source, variants);
             }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.fizeau.bench.agent.SliceSum;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
-import io.fizeau.bench.common.settings.LibrarySwap;
+import io.fizeau.bench.common.settings.ClassLoadLog;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.engine.MemoizedResults;
@@ -211,7 +211,7 @@ public final class JmhJson {
                         && !argument.startsWith(EventLoopExecutor.OPTION_PREFIX)
                         && !BenchmarkJvm.isCdsFlag(argument)
                         && !SafepointLog.isOwnOption(argument)
-                        && !LibrarySwap.isOwnOption(argument)
+                        && !ClassLoadLog.isOwnOption(argument)
                         && !argument.startsWith("-D" + PluginLoader.PROPERTY + '='))
                 .toList();
     }

@@ -114,7 +114,7 @@ class HttpRunIT {
             assertThat(fizeau.out() + fizeau.err())
                     .containsPattern("instead\\s+of\\s+answering")
                     .containsPattern("Worse: drop-1000-200 .*unanswered requests .* vs. none")
-                    .containsPattern("\\d+ unanswered \\(.*\\), 0\\s+orderly");
+                    .containsPattern("\\d+ unanswered, 0\\s+orderly");
         }
     }
 
@@ -153,6 +153,7 @@ class HttpRunIT {
                 + " --url http://{host}:{port}/sleep/1?key=alibaba&cassim --url http://{host}:{port}/sleep/1?key=morgiana"
                 + " --redact --suites roundtrip --rounds 1 --strict")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            assertThat(fizeau.out() + fizeau.err()).doesNotContain("sesame", "alibaba", "cassim", "morgiana");
         }
         try (Stream<Path> walk = Files.walk(home)) {
             assertThat(walk.filter(Files::isRegularFile)

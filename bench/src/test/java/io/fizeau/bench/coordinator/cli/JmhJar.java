@@ -6,6 +6,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -20,10 +22,20 @@ public final class JmhJar {
 
     /** Writes a jar with the class {@code demo.Demo}, which has the given members. */
     public static Path write(Path jar, String members) throws IOException {
+        return write(jar, members, "", Map.of());
+    }
+
+    /** Also adds further classes of that package, given their source, and resources by name. */
+    public static Path write(Path jar, String members, String otherClasses, Map<String, String> resources)
+            throws IOException {
         Path classes = Files.createTempDirectory(jar.getParent(), "classes");
+        for (Map.Entry<String, String> resource : resources.entrySet()) {
+            Files.writeString(classes.resolve(resource.getKey()), resource.getValue());
+        }
         Path source = Files.writeString(
                 Files.createTempDirectory(jar.getParent(), "source").resolve("Demo.java"),
-                "package demo; import org.openjdk.jmh.annotations.*; public class Demo {" + members + '}');
+                "package demo; import org.openjdk.jmh.annotations.*; public class Demo {" + members + '}'
+                        + otherClasses);
         int status = ToolProvider.getSystemJavaCompiler()
                 .run(
                         null,
@@ -39,6 +51,7 @@ public final class JmhJar {
         assertThat(status).isZero();
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().putValue("Build-Time", Instant.now().toString());
         manifest.getMainAttributes()
                 .put(
                         Attributes.Name.CLASS_PATH,
