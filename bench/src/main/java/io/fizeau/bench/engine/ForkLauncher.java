@@ -37,6 +37,11 @@ public interface ForkLauncher {
      */
     GroupMember launchSliced(PlannedRow row, int index, Runnable idleTask) throws IOException;
 
+    /** Gives the later forks of a row's scenario longer slices, which distort less. Returns false if there are none. */
+    default boolean lengthenSlices(final PlannedRow row) {
+        return false;
+    }
+
     /** Returns whether any number of sliced forks may have their first turn together. Each outcome must then state its resident memory. */
     default boolean startsConcurrently() {
         return false;

@@ -28,6 +28,11 @@ public interface GroupMember extends AutoCloseable {
     /** Returns the time after which the current turn counts as hung. */
     Duration turnTimeout();
 
+    /** Returns the part of a turn for which the other forks can do without a keep-alive turn, in addition to the group's allowance. */
+    default Duration sliceTime() {
+        return Duration.ZERO;
+    }
+
     /** Ends the fork, whose outcome is then a failure with the given reason. */
     void abort(String reason);
 

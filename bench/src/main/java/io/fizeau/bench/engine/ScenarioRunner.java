@@ -102,7 +102,7 @@ final class ScenarioRunner implements AutoCloseable {
         boolean isLowOnMemory = false;
         while (slicedRows.size() > 1 && !isStopped.getAsBoolean()) {
             final Map<PlannedRow, ForkOutcome> lone =
-                    fitsTwoForks(slicedRows) ? runControl(slicedRows, index, round) : Map.of();
+                    fitsTwoForks(slicedRows) ? runControl(slicedRows, index, round, round == 0) : new HashMap<>();
             // The control has shown how much memory the forks need.
             if (!fitsTwoForks(slicedRows) && lone.values().stream().allMatch(ForkOutcome::isSound)) {
                 isLowOnMemory = true;
@@ -121,9 +121,14 @@ final class ScenarioRunner implements AutoCloseable {
                 isLowOnMemory = true;
             }
             final Map<PlannedRow, ForkOutcome> usable =
-                    usableOutcomes(slicedRows, forks, wasSuspended, distortionSuspects);
+                    usableOutcomes(slicedRows, forks, wasSuspended, distortionSuspects, control);
             // Unchanged code ends after this round. If it does go on, the next round has the control.
             if (round > 0 || usable.isEmpty() || !ranUnchangedCode(lone) || !ranUnchangedCode(usable)) {
+                if (!lone.isEmpty() && !usable.isEmpty()) {
+                    final List<PlannedRow> skippedRows = new ArrayList<>(slicedRows);
+                    skippedRows.removeAll(lone.keySet());
+                    lone.putAll(runControl(skippedRows, index + slicedRows.size(), round, false));
+                }
                 applyControl(control, lone, usable, slicedRows, index);
             }
             final Map<PlannedRow, ForkOutcome> kept = keep(usable, slicedRows, forks.size(), index);
@@ -152,11 +157,12 @@ final class ScenarioRunner implements AutoCloseable {
             final List<PlannedRow> rows,
             final List<GroupMember> forks,
             final boolean wasSuspended,
-            final Set<PlannedRow> distortionSuspects) {
+            final Set<PlannedRow> distortionSuspects,
+            final SliceControl control) {
+        final Map<PlannedRow, ForkOutcome> distorted = new LinkedHashMap<>();
         final List<ForkOutcome> outcomes =
                 forks.stream().map(GroupMember::outcome).toList();
         final boolean[] isFailure = new boolean[forks.size()];
-        boolean mustRepeat = wasSuspended;
         for (int i = 0; i < forks.size(); i++) {
             final ForkOutcome outcome = outcomes.get(i);
             final boolean isDueToSlicing = outcome.notes().containsKey(Slices.UNSLICED_NOTE)
@@ -166,10 +172,11 @@ final class ScenarioRunner implements AutoCloseable {
                             && !isDueToSlicing
                             && (!wasSuspended || forks.get(i).hasExitedByItself()));
             if (isDueToSlicing && !isFailure[i] && !wasSuspended && !isStopped.getAsBoolean()) {
-                onDistortion(rows.get(i), outcome, distortionSuspects);
-                mustRepeat = true;
+                distorted.put(rows.get(i), outcome);
             }
         }
+        onDistortions(distorted, distortionSuspects, control);
+        final boolean mustRepeat = wasSuspended || !distorted.isEmpty();
         final Map<PlannedRow, ForkOutcome> usable = new LinkedHashMap<>();
         for (int i = 0; i < forks.size(); i++) {
             if (!mustRepeat || isFailure[i]) {
@@ -201,8 +208,13 @@ final class ScenarioRunner implements AutoCloseable {
         return kept;
     }
 
-    /** Runs a lone fork of each row that still needs its control, and keeps none of its files. */
-    private Map<PlannedRow, ForkOutcome> runControl(final List<PlannedRow> rows, final int index, final int round) {
+    /**
+     * Runs a lone fork of each row that still needs its control, and keeps none of its files.
+     *
+     * @param mayEndEarly whether one fork with unchanged code suffices. It shows the time and the memory that all of them need.
+     */
+    private Map<PlannedRow, ForkOutcome> runControl(
+            final List<PlannedRow> rows, final int index, final int round, final boolean mayEndEarly) {
         final Map<PlannedRow, ForkOutcome> lone = new LinkedHashMap<>();
         for (final PlannedRow row : rows) {
             if (needsControl(row) && !isStopped.getAsBoolean()) {
@@ -211,8 +223,12 @@ final class ScenarioRunner implements AutoCloseable {
 
                 writer.discardFork(index);
                 lone.put(row, outcome);
-                residentBytesByRow.put(
-                        row, Long.parseLong(outcome.notes().getOrDefault(ForkOutcome.RESIDENT_BYTES_NOTE, "0")));
+                final long bytes = Long.parseLong(outcome.notes().getOrDefault(ForkOutcome.RESIDENT_BYTES_NOTE, "0"));
+                residentBytesByRow.put(row, bytes);
+                if (mayEndEarly && outcome.ranUnchangedCode()) {
+                    rows.forEach(other -> residentBytesByRow.putIfAbsent(other, bytes));
+                    break;
+                }
             }
         }
         controlTime = controlTime.plus(ForkOutcome.wallClockTime(lone.values()));
@@ -242,7 +258,9 @@ final class ScenarioRunner implements AutoCloseable {
                         .filter(row -> !conclusion.failures().containsKey(row))
                         .forEach(confirmedRows::add);
             }
-            if (!conclusion.distortion().isEmpty()) {
+            final boolean hasFailed = !sliced.values().stream().allMatch(ForkOutcome::isOk);
+            if (!conclusion.distortion().isEmpty()
+                    && (hasFailed || !lengthenSlices(rows.get(0), conclusion.distortion(), control))) {
                 progress.onMessage("Measuring " + rows.get(0).scenarioLabel() + " without time slices: "
                         + conclusion.distortion());
                 rows.forEach(row -> unsliceableReasons.put(row, conclusion.distortion()));
@@ -258,12 +276,23 @@ final class ScenarioRunner implements AutoCloseable {
             final List<PlannedRow> rows,
             final int firstIndex) {
         controlTime = controlTime.plus(ForkOutcome.wallClockTime(forks.values()));
-        if (conclusion.distortion().isEmpty()) {
-            progress.onMessage("The control differs from the slices: repeating both, to tell a distortion from noise.");
-            if (forks.size() == rows.size() && forks.values().stream().allMatch(ForkOutcome::isSound)) {
-                spareGroups.add(forks, firstIndex);
-            }
+        if (conclusion.distortion().isEmpty()
+                && forks.size() == rows.size()
+                && forks.values().stream().allMatch(ForkOutcome::isSound)) {
+            spareGroups.add(forks, firstIndex);
         }
+    }
+
+    /** Changes a row's scenario to longer slices, if there are any. What the short ones have shown says nothing about them. */
+    private boolean lengthenSlices(final PlannedRow row, final String reason, final SliceControl control) {
+        final boolean isLengthened = launcher(row).lengthenSlices(row);
+        if (isLengthened) {
+            progress.onMessage(
+                    "Measuring " + row.scenarioLabel() + " in blocks instead of short time slices: " + reason);
+            spareGroups.discard(row);
+            control.restart();
+        }
+        return isLengthened;
     }
 
     /** Removes the rows for which a spare group could be recorded, and returns their number. */
@@ -309,15 +338,23 @@ final class ScenarioRunner implements AutoCloseable {
         return controlTime;
     }
 
-    /** Host noise can look like distortion, so it must be detected twice in one round before the row runs unsliced. */
-    private void onDistortion(
-            final PlannedRow row, final ForkOutcome outcome, final Set<PlannedRow> distortionSuspects) {
-        if (outcome.notes().containsKey(Slices.DISTORTION_NOTE) && distortionSuspects.add(row)) {
-            progress.onMessage("Repeating this round's forks, because time slices may have biased " + row + ": "
-                    + outcome.reason());
-        } else {
-            progress.onMessage("Warning: measuring " + row + " without time slices: " + outcome.reason());
-            unsliceableReasons.put(row, outcome.reason());
+    /** Host noise can look like distortion, so it must be detected twice in one round before the row leaves its slices. */
+    private void onDistortions(
+            final Map<PlannedRow, ForkOutcome> forks,
+            final Set<PlannedRow> distortionSuspects,
+            final SliceControl control) {
+        for (final Map.Entry<PlannedRow, ForkOutcome> fork : forks.entrySet()) {
+            final PlannedRow row = fork.getKey();
+            final String reason = fork.getValue().reason();
+            if (fork.getValue().notes().containsKey(Slices.DISTORTION_NOTE) && distortionSuspects.add(row)) {
+                progress.onMessage(
+                        "Repeating this round's forks, because time slices may have biased " + row + ": " + reason);
+            } else if (lengthenSlices(row, reason, control)) {
+                return;
+            } else {
+                progress.onMessage("Warning: measuring " + row + " without time slices: " + reason);
+                unsliceableReasons.put(row, reason);
+            }
         }
     }
 

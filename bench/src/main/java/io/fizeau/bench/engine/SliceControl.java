@@ -2,6 +2,7 @@ package io.fizeau.bench.engine;
 
 import io.fizeau.results.compare.ComparisonSamples;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.stats.RatioEstimate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
@@ -19,7 +22,10 @@ import org.openjdk.jmh.results.RunResult;
 /**
  * The control experiment for the time slices of one scenario. The clock runs while a fork is stopped, and live forks share ports,
  * files and caches. So each <i>attempt</i> measures the rows both in slices and in lone forks. A distortion shows in every attempt,
- * and a change of the host's speed does not. Not thread-safe.
+ * and a change of the host's speed does not.
+ *
+ * <p>Servers often limit their rate by the clock. So the burden of proof is reversed for them: the attempts must exclude a distortion.
+ * Not thread-safe.
  */
 final class SliceControl {
     /** The tolerated factor between the two methods, on average. Each attempt must show half of it, in the same direction. */
@@ -33,10 +39,19 @@ final class SliceControl {
     /** The significance level at which fewer attempts suffice. */
     private static final double ALPHA = 0.001;
 
+    /** The distortion that the attempts must exclude for a server. */
+    private static final double SERVER_LIMIT = 1.25;
+
+    /** The allowance for noise in the logarithm of a server's factor: 1.6 times its standard deviation per attempt on a shared VM. */
+    private static final double SERVER_MARGIN = 0.16;
+
+    private static final int MAX_SERVER_ATTEMPTS = 4;
+
     /** Stands for the factor of a counter that counts nothing by one of the methods. */
     private static final double ZERO_FACTOR = 1e9;
 
     private static final String CLOSED_LOOP_LATENCY = "service:p50";
+    private static final String CLIENT_BUSY = "client:busy";
 
     /** For each quantity that is still suspect, its value in slices divided by that in lone forks, by attempt. */
     private final Map<String, List<Double>> suspects = new LinkedHashMap<>();
@@ -74,17 +89,20 @@ final class SliceControl {
         // A failure that does not recur is not due to the slices.
         unexplainedFailures.forEach(failures::putIfAbsent);
         unexplainedFailures.clear();
-        updateSuspects(factors(sliced, lone));
-        final String distortion = suspects.entrySet().stream()
-                .filter(suspect -> isConfirmed(estimate(suspect.getValue())))
-                .map(suspect ->
-                        describe(suspect.getKey(), estimate(suspect.getValue()).ratio()))
-                .findFirst()
-                .orElse("");
+        final String distortion =
+                WorkloadLabel.isRequest(sliced.keySet().iterator().next().params())
+                        ? excludeDistortion(serverFactors(sliced, lone))
+                        : confirmDistortion(factors(sliced, lone));
         if (suspects.isEmpty()) {
-            attemptCount = 0; // the scenario has a further group if memory is short
+            restart(); // the scenario has a further group if memory is short
         }
         return new Conclusion(failures, !suspects.isEmpty(), distortion);
+    }
+
+    /** Forgets the scores of all attempts. */
+    void restart() {
+        suspects.clear();
+        attemptCount = 0;
     }
 
     /** Returns the failed fork of a row, if no further attempt has shown whether slices caused it. */
@@ -99,17 +117,53 @@ final class SliceControl {
                         : String.format(Locale.ROOT, " by a factor of %.2f", factor));
     }
 
-    private void updateSuspects(final Map<String, Double> factors) {
+    private void addAttempt(final Map<String, Double> factors) {
         if (attemptCount++ == 0) {
             factors.keySet().forEach(name -> suspects.put(name, new ArrayList<>()));
         }
         suspects.forEach((name, values) -> values.add(factors.getOrDefault(name, 1.0)));
+    }
+
+    /**
+     * Clears the suspects that are below the limit by the margin. Returns the distortion once another cannot be cleared. It uses the
+     * median, because a contended host can slow a server severalfold for one attempt.
+     */
+    private String excludeDistortion(final Map<String, Double> factors) {
+        addAttempt(factors);
+        final double allowance = Math.exp(SERVER_MARGIN / Math.sqrt(attemptCount));
+        suspects.values().removeIf(values -> median(values) * allowance <= SERVER_LIMIT);
+        return describeFirst(
+                values -> attemptCount >= MAX_SERVER_ATTEMPTS
+                        || (attemptCount >= MIN_ATTEMPTS && Collections.min(values) > SERVER_LIMIT),
+                SliceControl::median);
+    }
+
+    private static double median(final List<Double> factors) {
+        final List<Double> sorted = factors.stream().sorted().toList();
+        return Math.sqrt(sorted.get(sorted.size() / 2) * sorted.get((sorted.size() - 1) / 2));
+    }
+
+    private String describeFirst(
+            final Predicate<List<Double>> isDistortion, final ToDoubleFunction<List<Double>> factor) {
+        return suspects.entrySet().stream()
+                .filter(suspect -> isDistortion.test(suspect.getValue()))
+                .map(suspect -> describe(suspect.getKey(), factor.applyAsDouble(suspect.getValue())))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Clears the suspects that an attempt contradicts. Returns the distortion once the attempts have confirmed another. */
+    private String confirmDistortion(final Map<String, Double> factors) {
+        addAttempt(factors);
         final double limit = Math.log(TOLERANCE);
         suspects.values().removeIf(values -> {
             final double mean = Math.log(estimate(values).ratio());
             return Math.abs(mean) <= limit
                     || values.stream().anyMatch(value -> Math.signum(mean) * Math.log(value) <= limit / 2);
         });
+        return describeFirst(
+                values -> isConfirmed(estimate(values)),
+                values -> estimate(values).ratio());
     }
 
     private boolean isConfirmed(final RatioEstimate factor) {
@@ -137,6 +191,49 @@ final class SliceControl {
         });
         factors.values().removeIf(factor -> !(factor > 0 && Double.isFinite(factor)));
         return factors;
+    }
+
+    /**
+     * Returns the factor of each server's rate. It is the geometric mean of two estimates: from the rate itself, and from the time in which
+     * the client was busy. A hidden wait raises both. A faster host raises only the first, or lowers the second.
+     * Only a gain counts, also relative to another server: a slow phase of the host can hide it in the rate itself.
+     */
+    private static Map<String, Double> serverFactors(
+            final Map<PlannedRow, ForkOutcome> sliced, final Map<PlannedRow, ForkOutcome> lone) {
+        final Map<String, Double> ofRows = new LinkedHashMap<>();
+        sliced.forEach((row, outcome) -> {
+            final RunResult inSlices = outcome.result();
+            final RunResult alone = Objects.requireNonNull(lone.get(row)).result();
+            if (inSlices != null && alone != null) {
+                final double rateFactor = rate(inSlices) / rate(alone);
+                final double busyFactor = clientBusy(inSlices) / clientBusy(alone);
+                ofRows.put(
+                        row.name(),
+                        busyFactor > 0 && Double.isFinite(busyFactor)
+                                ? Math.sqrt(rateFactor * busyFactor)
+                                : rateFactor);
+            }
+        });
+        final Map<String, Double> factors = new LinkedHashMap<>();
+        ofRows.forEach((name, factor) -> factors.put("the rate of " + name, factor));
+        ofRows.keySet().stream()
+                .findFirst()
+                .ifPresent(first -> ofRows.forEach((name, factor) -> {
+                    final double relative = factor / Objects.requireNonNull(ofRows.get(first));
+                    factors.put("the rate of " + name + " relative to " + first, relative);
+                    factors.put("the rate of " + first + " relative to " + name, 1 / relative);
+                }));
+        return factors;
+    }
+
+    private static double rate(final RunResult result) {
+        final double score = result.getPrimaryResult().getScore();
+        return result.getParams().getMode() == Mode.Throughput ? score : 1 / score;
+    }
+
+    private static double clientBusy(final RunResult result) {
+        final Result<?> busy = result.getSecondaryResults().get(CLIENT_BUSY);
+        return busy == null ? Double.NaN : busy.getScore();
     }
 
     private static double factor(final double sliced, final double lone) {

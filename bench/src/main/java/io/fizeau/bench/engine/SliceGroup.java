@@ -21,8 +21,8 @@ final class SliceGroup implements AutoCloseable {
     private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(700);
 
     /**
-     * A keep-alive turn disturbs the running fork, so it is granted concurrently only if the current turn has lasted
-     * this long, which is far longer than a slice.
+     * A keep-alive turn disturbs the running fork, so it is granted concurrently only if the current turn has exceeded
+     * its slice by this time.
      */
     private static final long LONG_TURN_THRESHOLD_NS = TimeUnit.MILLISECONDS.toNanos(600);
 
@@ -90,7 +90,7 @@ final class SliceGroup implements AutoCloseable {
         }
         if (fork.timeInStateNs() > fork.turnTimeout().toNanos()) {
             fork.abort(ForkOutcome.timeoutReason("the fork", fork.turnTimeout()));
-        } else if (fork.timeInStateNs() > LONG_TURN_THRESHOLD_NS) {
+        } else if (fork.timeInStateNs() - fork.sliceTime().toNanos() > LONG_TURN_THRESHOLD_NS) {
             keepAlive();
         }
         return false;

@@ -51,6 +51,7 @@ public final class SlicedFork implements GroupMember {
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final ForkProcess fork;
     private final Duration turnTimeout;
+    private final Duration sliceTime;
 
     private @Nullable SliceChannel channel;
     private SlicedForkState state = SlicedForkState.RUNNING;
@@ -71,7 +72,8 @@ public final class SlicedFork implements GroupMember {
             final Path socket,
             final Supplier<ForkProcess> launcher,
             final Duration warmUpTimeout,
-            final Duration turnTimeout)
+            final Duration turnTimeout,
+            final Duration sliceTime)
             throws IOException {
         try {
             Files.deleteIfExists(socket);
@@ -83,6 +85,7 @@ public final class SlicedFork implements GroupMember {
         }
         this.timeout = warmUpTimeout;
         this.turnTimeout = turnTimeout;
+        this.sliceTime = sliceTime;
 
         this.fork = launcher.get();
     }
@@ -133,8 +136,8 @@ public final class SlicedFork implements GroupMember {
             slices.add(new Slice(
                     ready.endNs() - ready.startNs(), previousEndNs == 0 ? 0 : ready.leadInStartNs() - previousEndNs));
         }
-        // The trial's setup runs in the first iteration, and may start processes.
-        final boolean isGuarded = iterationCount > 1 || fork.processes().guard();
+        // The trial's setup in the first iteration may start processes, and so may the adaptive warm-up in the second.
+        final boolean isGuarded = iterationCount > 2 || fork.processes().guard();
         iterationCount = ready.iterationCount();
         if (!isGuarded) {
             lacksReaper = true;
@@ -178,6 +181,11 @@ public final class SlicedFork implements GroupMember {
     @Override
     public Duration turnTimeout() {
         return timeout;
+    }
+
+    @Override
+    public Duration sliceTime() {
+        return sliceTime;
     }
 
     @Override

@@ -47,6 +47,11 @@ final class SpareGroups implements AutoCloseable {
         return Map.of();
     }
 
+    /** Forgets the groups that contain a row. Their files remain until {@link #close()}. */
+    void discard(final PlannedRow row) {
+        groups.removeIf(group -> group.forks().containsKey(row));
+    }
+
     /** Deletes the files of the remaining groups. */
     @Override
     public void close() {

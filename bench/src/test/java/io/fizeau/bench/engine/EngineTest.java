@@ -201,6 +201,27 @@ class EngineTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, true", "0.7, false"})
+    void shouldTryLongerSlicesBeforeLoneForksAndRecordNoShortOne(double longSliceFactor, boolean isSliced) {
+        isControlled = true;
+        forks.sliceFactor = row -> 0.5;
+        forks.longSliceFactor = row -> longSliceFactor;
+
+        assertThat(run(3).rows()).flatMap(Row::forks).hasSize(6).allSatisfy(fork -> {
+            assertThat(ForkMetrics.timeNs(fork)).isEqualTo(100);
+            assertThat(Slices.isSliced(fork)).isEqualTo(isSliced);
+        });
+    }
+
+    @Test
+    void shouldLengthenTheSlicesOnceIfEachForkReportsADistortion() {
+        forks.longSliceFactor = row -> 1;
+        variants.forEach(name -> forks.script(name, Fate.IS_DISTORTED, Fate.IS_DISTORTED));
+
+        assertThat(run(2).rows()).flatMap(Row::forks).hasSize(4).allMatch(Slices::isSliced);
+    }
+
     @Test
     void shouldUseTheGroupOfARepeatedControlAsTheNextRound() {
         isControlled = true;
@@ -345,9 +366,22 @@ class EngineTest {
         RunEvaluation evaluation = runGate();
 
         assertThat(evaluation.run().manifest().forks()).hasSize(2);
-        assertThat(forks.events).containsOnlyOnce("unsliced a");
+        assertThat(forks.events).filteredOn(event -> event.startsWith("unsliced")).hasSize(1);
         assertThat(evaluation.gate().lines())
                 .containsExactly("Regression gate: PASSED. 1 benchmark with unchanged code.");
+    }
+
+    @Test
+    void shouldCompleteTheControlIfOnlyALaterForkMeetsChangedCode() {
+        isControlled = true;
+        forks.unchangedBenchmarks.addAll(benchmarks);
+        forks.sliceFactor = row -> {
+            forks.unchangedBenchmarks.clear();
+            return 1;
+        };
+        run(1);
+
+        assertThat(forks.events).containsOnlyOnce("unsliced a", "unsliced b");
     }
 
     @Test
@@ -369,7 +403,13 @@ class EngineTest {
 
         assertThat(lines).containsPattern("Undecided: b .*Bench.one.* it needs about \\d+ rounds");
         assertThat(advice.find()).as(lines).isTrue();
-        assertThat(runGate(Duration.ofMinutes(Long.parseLong(advice.group(1)))).gate().lines()).as(lines).first().asString().contains("PASSED");
+        assertThat(runGate(Duration.ofMinutes(Long.parseLong(advice.group(1))))
+                        .gate()
+                        .lines())
+                .as(lines)
+                .first()
+                .asString()
+                .contains("PASSED");
     }
 
     @ParameterizedTest

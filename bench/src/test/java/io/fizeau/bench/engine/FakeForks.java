@@ -74,6 +74,10 @@ public final class FakeForks implements ForkLauncher {
     /** The factor by which slices change a row's time. */
     ToDoubleFunction<PlannedRow> sliceFactor = row -> 1;
 
+    /** The factor that replaces it once the slices are lengthened; null if they cannot be. */
+    @Nullable
+    ToDoubleFunction<PlannedRow> longSliceFactor;
+
     /** The benchmarks whose forks load no changed class. */
     final Set<String> unchangedBenchmarks = new HashSet<>();
 
@@ -136,6 +140,16 @@ public final class FakeForks implements ForkLauncher {
     public GroupMember launchSliced(PlannedRow row, int index, Runnable idleTask) {
         Fate fate = fates.getOrDefault(row.name(), new ArrayDeque<>()).poll();
         return new FakeMember(row, fate == null ? Fate.SUCCEEDS : fate);
+    }
+
+    @Override
+    public boolean lengthenSlices(PlannedRow row) {
+        if (longSliceFactor == null) {
+            return false;
+        }
+        sliceFactor = longSliceFactor;
+        longSliceFactor = null;
+        return true;
     }
 
     private ForkOutcome outcome(

@@ -1,4 +1,6 @@
 package io.fizeau.bench.engine;
+import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.results.diagnosis.Counter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,6 +35,38 @@ class SliceControlTest {
                 / (double) TRIALS;
 
         assertThat(fraction).isBetween(min, max);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.05, 1, 0, 0.01", "0.13, 1, 0, 0.05", "0.05, 1.25, 0.95, 1", "0.13, 1.25, 0.9, 1", "0.13, 1.43, 0.99, 1"})
+    void shouldKeepTheSlicesOfServersOnlyIfTheyHideNoWait(double noise, double distortion, double min, double max) {
+        DoubleSupplier host = () -> Math.exp(noise * random.nextGaussian());
+        int dropCount = 0;
+        for (int trial = 0; trial < TRIALS; trial++) {
+            SliceControl control = new SliceControl();
+            SliceControl.Conclusion conclusion;
+            do {
+                double shared = host.getAsDouble();
+                conclusion = control.add(
+                        servers(1, shared, shared), servers(distortion, host.getAsDouble(), host.getAsDouble()));
+            } while (conclusion.mustRepeat() && conclusion.distortion().isEmpty());
+            dropCount += conclusion.distortion().isEmpty() ? 0 : 1;
+        }
+
+        assertThat(dropCount / (double) TRIALS).isBetween(min, max);
+    }
+
+    /** The second server waits, which lowers its rate and the client's busy time by the same factor. */
+    private Map<PlannedRow, ForkOutcome> servers(double waitFactor, double... hostFactors) {
+        Map<PlannedRow, ForkOutcome> outcomes = new LinkedHashMap<>();
+        for (double hostFactor : hostFactors) {
+            double factor = outcomes.isEmpty() ? 1 : waitFactor;
+            PlannedRow row = new PlannedRow("x.B.b", Map.of(WorkloadLabel.REQUEST, "GET /"), "side" + outcomes.size(), "", 1);
+            forks.timeNs = any -> 100 * hostFactor * factor;
+            forks.counters = any -> Map.of(Counter.CLIENT_BUSY, 0.5 / factor);
+            outcomes.put(row, forks.run(row, 0, 0));
+        }
+        return outcomes;
     }
 
     private boolean dropsSlices(double noise, double distortion) {

@@ -203,10 +203,12 @@ public record MetricComparison(
         }
         final double assumed = logRegression() > 0 || hasUnknownDirection() ? ratio.ratio() : 1;
         final double spread = ratio.standardError() * Math.sqrt(ratio.pairs());
-        final double lookAlpha = design == ComparisonDesign.SEQUENTIAL ? ComparisonEngine.MIN_BOUND_ALPHA : bounds.alpha();
+        final double lookAlpha =
+                design == ComparisonDesign.SEQUENTIAL ? ComparisonEngine.MIN_BOUND_ALPHA : bounds.alpha();
         return IntStream.rangeClosed(ratio.pairs() + 1, SequentialStoppingRule.MAX_GATE_ROUNDS)
                 .filter(rounds -> {
-                    final double factor = 1 + DetectableEffect.oneSided(spread / Math.sqrt(rounds), rounds - 1, lookAlpha);
+                    final double factor =
+                            1 + DetectableEffect.oneSided(spread / Math.sqrt(rounds), rounds - 1, lookAlpha);
                     return !isBeyondThreshold(assumed * factor) && !isBeyondThreshold(assumed / factor);
                 })
                 .findFirst();

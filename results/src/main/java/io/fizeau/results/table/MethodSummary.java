@@ -24,6 +24,7 @@ final class MethodSummary {
                                 .anyMatch(row -> !row.successfulForks().isEmpty())
                 ? Document.joinNonEmpty(
                         " ",
+                        run.sendsRequests() ? "Warm clients in place of forks." : "",
                         describeSlicing(run),
                         run.manifest()
                                 .stopping()
@@ -33,9 +34,6 @@ final class MethodSummary {
     }
 
     private static String describeSlicing(final Run run) {
-        if (run.sendsRequests()) {
-            return "One warm client, with a block of requests in place of each fork.";
-        }
         final List<String> slicedSuites = new ArrayList<>();
         final List<String> unslicedSuites = new ArrayList<>();
         run.rows()

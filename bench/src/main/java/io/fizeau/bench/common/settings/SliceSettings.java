@@ -8,28 +8,30 @@ import java.util.Optional;
  *
  * @param warmUpSlices the number of warm-up iterations.
  * @param slicesPerInterval the number of measured slices whose latencies and costs are reported together.
+ * @param isBlock whether a slice is so long that the server's timers run within it.
  * @param socket the Unix socket at which the coordinator schedules the slices.
  */
-public record SliceSettings(int warmUpSlices, int slicesPerInterval, Path socket) {
+public record SliceSettings(int warmUpSlices, int slicesPerInterval, boolean isBlock, Path socket) {
     /** The system property that holds the settings. */
     public static final String PROPERTY = "fizeau.slices";
 
-    private static final Optional<SliceSettings> PROCESS_SETTINGS =
-            Optional.ofNullable(System.getProperty(PROPERTY)).map(SliceSettings::parse);
-
-    /** Returns the settings of this process; empty if it is not sliced. */
+    /** Returns the settings of this process; empty if it is not sliced. Those of a warm client change between its trials. */
     public static Optional<SliceSettings> ofThisProcess() {
-        return PROCESS_SETTINGS;
+        return Optional.ofNullable(System.getProperty(PROPERTY)).map(SliceSettings::parse);
     }
 
     private static SliceSettings parse(final String text) {
-        final String[] fields = text.split(",", 3);
-        return new SliceSettings(Integer.parseInt(fields[0]), Integer.parseInt(fields[1]), Path.of(fields[2]));
+        final String[] fields = text.split(",", 4);
+        return new SliceSettings(
+                Integer.parseInt(fields[0]),
+                Integer.parseInt(fields[1]),
+                Boolean.parseBoolean(fields[2]),
+                Path.of(fields[3]));
     }
 
     /** Returns the JVM option that passes these settings to a fork. */
     public String jvmArgument() {
-        return "-D" + PROPERTY + '=' + warmUpSlices + ',' + slicesPerInterval + ',' + socket;
+        return "-D" + PROPERTY + '=' + warmUpSlices + ',' + slicesPerInterval + ',' + isBlock + ',' + socket;
     }
 
     /**

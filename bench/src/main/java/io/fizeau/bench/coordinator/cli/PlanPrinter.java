@@ -170,7 +170,8 @@ final class PlanPrinter implements RunListener {
                 + ", " + NumberFormats.pluralize(plan.rows().forkCount(), unit(plan.rows()))
                 + ", about " + eta.text() + " in total; seed " + schedule.seed());
         if (plan.rows() instanceof SuitePlan rows && rows.sendsRequests()) {
-            println("Method: one warm client; blocks of "
+            println("Method: warm clients; "
+                    + (rows.slices().slicedRows().isEmpty() ? "blocks of " : "time slices that add up to ")
                     + rows.rows().stream()
                             .map(row -> NumberFormats.duration((double)
                                             rows.jmh(row).totalMeasurementTime().toNanos()) + " for "

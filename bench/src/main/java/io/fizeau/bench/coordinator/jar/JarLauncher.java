@@ -130,7 +130,11 @@ final class JarLauncher implements ForkLauncher {
                         .plus(invocationTime.multipliedBy(fork.warmUp().count()))
                         .multipliedBy(WARM_UP_MARGIN_FACTOR));
         return new SlicedFork(
-                ForkFile.SOCKET.in(directory), () -> start(fork, directory, settings, jvm), timeout, timeout);
+                ForkFile.SOCKET.in(directory),
+                () -> start(fork, directory, settings, jvm),
+                timeout,
+                timeout,
+                Duration.ZERO);
     }
 
     /** A fixed warm-up would get less CPU time than under JMH, and threads that lack a CPU would take other branches. */

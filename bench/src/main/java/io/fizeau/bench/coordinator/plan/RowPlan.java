@@ -53,7 +53,7 @@ public interface RowPlan {
         return Optional.empty();
     }
 
-    /** Returns whether the rows send a fixed request to servers. A block of one warm client then takes the place of each fork. */
+    /** Returns whether the rows send a fixed request to servers. A trial in a warm client then takes the place of each fork. */
     default boolean sendsRequests() {
         return false;
     }

@@ -46,7 +46,7 @@ public record SlicePlan(
             final List<List<PlannedRow>> scenarios,
             final Function<PlannedRow, JmhArguments> jmh,
             final Function<PlannedRow, Transports> registries) {
-        if (!request.isSliced() || jmh.apply(scenarios.get(0).get(0)).isBlock()) {
+        if (!request.isSliced()) {
             return NONE;
         }
         final Map<PlannedRow, Slicing> slicedRows = new HashMap<>();
@@ -88,11 +88,12 @@ public record SlicePlan(
                         .collect(Collectors.joining("; ")));
     }
 
-    /** Returns the sliced rows with a managed process, whose timers and resources are unknown. */
-    Set<PlannedRow> withManagedProcess(final Function<PlannedRow, Transports> registries) {
+    /** Returns the sliced rows with a foreign process, whose timers and resources are unknown. */
+    Set<PlannedRow> withForeignProcess(final Function<PlannedRow, Transports> registries) {
         return slicedRows.keySet().stream()
                 .filter(row -> transport(row, registries)
-                        .flatMap(ConfiguredTransport::managedProcess)
+                        .filter(transport -> transport.hasFixedRequest()
+                                || transport.managedProcess().isPresent())
                         .isPresent())
                 .collect(Collectors.toSet());
     }

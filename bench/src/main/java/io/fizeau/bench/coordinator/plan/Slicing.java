@@ -28,19 +28,36 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     /** Shorter user-specified iterations are reported together, because each report takes tens of milliseconds. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
+    /** A server's token buckets and timers act within this time, and the host's speed still changes little. */
+    private static final Duration MIN_BLOCK = Duration.ofSeconds(1);
+
+    /** A warm client has nothing to compile. The adaptive warm-up of its server precedes the second of them. */
+    private static final int SERVER_WARM_UP_SLICES = 2;
+
     /** Returns the slicing of a row's fork. The slices add up to the fork's measurement time. */
     public static Slicing of(final PlannedRow row, final JmhArguments jmh) {
+        return of(row, jmh, MIN_SLICE);
+    }
+
+    /** Returns the slicing of a server that short slices would distort. */
+    public static Slicing inBlocks(final PlannedRow row, final JmhArguments jmh) {
+        return of(row, jmh, MIN_BLOCK);
+    }
+
+    private static Slicing of(final PlannedRow row, final JmhArguments jmh, final Duration minSlice) {
         final Suite suite = Suites.forPlanning(row.benchmark());
         final long iterationNs = jmh.measurementTime().convertTo(TimeUnit.NANOSECONDS);
-        final int slicesPerIteration = SliceTime.count(Duration.ofNanos(iterationNs), MIN_SLICE);
+        final int slicesPerIteration = SliceTime.count(Duration.ofNanos(iterationNs), minSlice);
         final int slices = slicesPerIteration * jmh.measurementIterations();
         final Duration warmUp = Duration.ofNanos(jmh.warmupTime(suite).convertTo(TimeUnit.NANOSECONDS));
         final boolean isAdaptive = !jmh.warmUpLimit().isZero();
+        final int warmUpSlices = jmh.isBlock() ? SERVER_WARM_UP_SLICES : WARM_UP_SLICES;
+        // The slice boundaries and the adaptive warm-up take most of a fork's warm-up time, so its slices are
+        // shortened.
+        final long divisor = jmh.isBlock() ? warmUpSlices : 5L * warmUpSlices;
         return new Slicing(
-                isAdaptive ? WARM_UP_SLICES : jmh.warmupIterations(suite),
-                // The slice boundaries and the adaptive warm-up take most of the warm-up time, so the slices are
-                // shortened.
-                isAdaptive ? warmUp.multipliedBy(jmh.warmupIterations(suite)).dividedBy(5L * WARM_UP_SLICES) : warmUp,
+                isAdaptive ? warmUpSlices : jmh.warmupIterations(suite),
+                isAdaptive ? warmUp.multipliedBy(jmh.warmupIterations(suite)).dividedBy(divisor) : warmUp,
                 slices,
                 Duration.ofNanos(iterationNs / slicesPerIteration),
                 iterationNs >= MIN_INTERVAL.toNanos() ? slicesPerIteration : slices);

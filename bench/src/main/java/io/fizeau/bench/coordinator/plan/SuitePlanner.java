@@ -136,7 +136,7 @@ public final class SuitePlanner implements RowCatalog {
                 experiment.get(SEED),
                 forkTimes(rows, jmh, slices, registry),
                 slices.slicedRows().keySet(),
-                slices.withManagedProcess(registry),
+                slices.withForeignProcess(registry),
                 slices.exclusionReasons());
 
         final Optional<LinkKind> link = request.usesHosts() ? Optional.empty() : link(experiment, rows, host);

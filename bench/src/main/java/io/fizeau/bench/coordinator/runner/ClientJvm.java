@@ -26,6 +26,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.CompilerHints;
 import org.openjdk.jmh.runner.options.Options;
@@ -44,6 +45,8 @@ final class ClientJvm implements AutoCloseable {
 
     /** An element for each block that has ended: empty, or why the process has exited. */
     private final BlockingQueue<String> blockEnds = new LinkedBlockingQueue<>();
+
+    private @Nullable String blockEnd; // the current block's element, written by start and awaitEnd
 
     /**
      * Starts the process with the JVM of its first block.
@@ -74,18 +77,38 @@ final class ClientJvm implements AutoCloseable {
         return warmedUp.add(key);
     }
 
-    /**
-     * Measures a block, and blocks until it has ended.
-     *
-     * @throws TransportException if it fails or times out. JMH then skips the teardown.
-     */
-    RunResult run(final Options options, final Duration timeout) throws IOException, InterruptedException {
+    /** Returns this JVM, with the server that it may have started. */
+    ProcessTree processes() {
+        return processes;
+    }
+
+    /** Starts a block. The previous one must have ended. */
+    void start(final Options options) throws IOException {
+        blockEnd = null;
         blocks.reset();
         blocks.writeObject(options);
         blocks.flush();
-        final String failure = Objects.requireNonNullElse(
-                blockEnds.poll(timeout.toNanos(), TimeUnit.NANOSECONDS),
-                ForkOutcome.timeoutReason("the client", timeout));
+    }
+
+    /** Blocks until the block has ended or the timeout has expired, and returns whether it has ended. An interrupt ends it. */
+    boolean awaitEnd(final Duration timeout) {
+        try {
+            blockEnd = blockEnd == null ? blockEnds.poll(timeout.toNanos(), TimeUnit.NANOSECONDS) : blockEnd;
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            blockEnd = "interrupted";
+        }
+        return blockEnd != null;
+    }
+
+    /**
+     * Returns the result of the block.
+     *
+     * @param timeout the time limit that the error names if the block has not ended.
+     * @throws TransportException if it has failed or not ended. JMH then skips the teardown.
+     */
+    RunResult result(final Duration timeout) throws IOException {
+        final String failure = Objects.requireNonNullElse(blockEnd, ForkOutcome.timeoutReason("the client", timeout));
         final Object outcome = failure.isEmpty() ? readOutcome() : failure;
         if (outcome instanceof RunResult result) {
             return result;

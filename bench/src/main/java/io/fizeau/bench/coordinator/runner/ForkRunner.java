@@ -63,6 +63,7 @@ import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
+import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** The launcher of one variant's JMH forks. It logs JMH's output and kills forks that hang. Used by one thread. */
 public final class ForkRunner implements ForkLauncher, AutoCloseable {
@@ -197,7 +198,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                     .withNotes(link.afterFork());
         }
         if (WorkloadLabel.isRequest(row.params())) {
-            return clients.run(row, options, launch, folder, timeout, outcomeFactory(row, notes.file()))
+            return clients.run(new WarmClients.Request(
+                            row, options, launch, folder, timeout, outcomeFactory(row, notes.file())))
                     .withNotes(link.afterFork());
         }
         final RunningFork fork = new RunningFork(
@@ -221,30 +223,50 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
 
     @Override
     public GroupMember launchSliced(final PlannedRow row, final int index, final Runnable idleTask) throws IOException {
-        final Slicing slicing = Slicing.of(row, jmhByRow.apply(row));
+        final boolean isBlock = clients.usesBlocks(row);
+        final Slicing slicing =
+                isBlock ? Slicing.inBlocks(row, jmhByRow.apply(row)) : Slicing.of(row, jmhByRow.apply(row));
         final SliceSettings settings = new SliceSettings(
                 slicing.warmUpSlices(),
                 slicing.slicesPerInterval(),
+                isBlock,
                 notes.directory().resolve(index + ".sock"));
-        final Options options = options(row, List.of(index), 0, Optional.of(settings))
+        final ChainedOptionsBuilder options = options(row, List.of(index), 0, Optional.of(settings))
                 .warmupIterations(slicing.warmUpSlices())
                 .warmupTime(timeValue(slicing.warmUpTime()))
                 .measurementIterations(slicing.slices())
                 .measurementTime(timeValue(slicing.sliceTime()))
-                .timeout(TimeValue.seconds(SLICED_ITERATION_TIMEOUT.toSeconds()))
-                .build();
+                .timeout(TimeValue.seconds(SLICED_ITERATION_TIMEOUT.toSeconds()));
+        final RunningFork.ForkOutcomeFactory outcomes = outcomeFactory(row, notes.file(index));
+        final Duration timeout = forkTimeout(row);
         return new SlicedFork(
                 settings.socket(),
-                () -> new RunningFork(
-                        options,
-                        launch,
-                        JmhLog.open(folder, false),
-                        false,
-                        forkTimeout(row),
-                        idleTask,
-                        outcomeFactory(row, notes.file(index))),
-                forkTimeout(row),
-                iterationTimeout(row));
+                () -> WorkloadLabel.isRequest(row.params())
+                        ? clients.start(
+                                new WarmClients.Request(
+                                        row,
+                                        options.verbosity(VerboseMode.SILENT).build(),
+                                        launch,
+                                        folder,
+                                        timeout,
+                                        outcomes),
+                                idleTask)
+                        : new RunningFork(
+                                options.build(),
+                                launch,
+                                JmhLog.open(folder, false),
+                                false,
+                                timeout,
+                                idleTask,
+                                outcomes),
+                timeout,
+                iterationTimeout(row),
+                slicing.sliceTime());
+    }
+
+    @Override
+    public boolean lengthenSlices(final PlannedRow row) {
+        return WorkloadLabel.isRequest(row.params()) && clients.useBlocks(row);
     }
 
     private static TimeValue timeValue(final Duration time) {

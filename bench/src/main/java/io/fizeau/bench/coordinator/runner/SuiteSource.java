@@ -161,7 +161,8 @@ public final class SuiteSource implements BenchmarkSource {
     @Override
     public Duration checkTime() {
         if (!ServerSpecs.httpOptions(experiment()).isEmpty()) {
-            return ClientWarmUp.TIME_ESTIMATE;
+            return ClientWarmUp.TIME_ESTIMATE.multipliedBy(
+                    experiment().variants().size());
         }
         if (experiment().get(ExperimentKeys.SKIP_TCK)) {
             return Duration.ZERO;

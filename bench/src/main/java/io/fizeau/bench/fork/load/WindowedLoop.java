@@ -18,7 +18,7 @@ public final class WindowedLoop extends LoadConnection {
     private long sentCount; // written by the polling thread, as are the next three
     private long receivedCount;
     private long awaitedCount;
-    private long firstRecordedSequence;
+    private long firstRecordedSequence = Long.MAX_VALUE;
 
     /** Connects, and blocks until the connection is open. */
     public WindowedLoop(final ClientContext context, final int window) {
@@ -47,16 +47,21 @@ public final class WindowedLoop extends LoadConnection {
         return receivedCount;
     }
 
-    /** Blocks until no request is in flight, and returns the total of the responses. */
+    /** Blocks until no request is in flight, stops recording, and returns the total of the responses. */
     public long drain() {
         controlChannel().requestProgress();
         awaitedCount = receivedCount;
+        firstRecordedSequence = Long.MAX_VALUE;
         return receivedCount;
     }
 
-    /** Discards the latencies so far, and those of the requests in flight, among which slow ones are overrepresented. */
-    public void startRecording() {
+    /** Discards the latencies so far. */
+    public void discardLatencies() {
         latencies.reset();
+    }
+
+    /** Records the latencies of later requests. Among those in flight, slow ones are overrepresented. */
+    public void startRecording() {
         firstRecordedSequence = sentCount;
     }
 

@@ -1,4 +1,8 @@
 package io.fizeau.bench.coordinator.cli;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.process.ManagedProcess;
@@ -29,6 +33,7 @@ import java.util.function.LongSupplier;
  * <ul>
  *   <li>{@code /work/US} takes that CPU time; {@code /spin/US} is busy under a global lock; {@code /sleep/US} takes no CPU.
  *   <li>{@code /shed/US} spins too, but fails if its queue is full. {@code /busy/US} works, and starts a busy thread for each CPU.
+ *   <li>{@code /defer/US} works, and leaves half as much to a background thread. {@code /limit/US/RATE} works behind a token bucket.
  *   <li>{@code /hold/US/PER_MILLE/HELD_US} sleeps, and holds some responses while it has several connections.
  *   <li>{@code /drop/US/PER_MILLE} sleeps, and closes a reused connection instead of sending some responses.
  *   <li>{@code /pause/MS/PERIOD_MS} does not respond at the start of each period.
@@ -41,6 +46,11 @@ public final class TimedHttpServer {
     private static final AtomicInteger CONNECTIONS = new AtomicInteger();
     private static final Random RANDOM = new Random(1);
     private static final ReentrantLock CPU = new ReentrantLock(true);
+
+    private static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final AtomicLong NEXT_TOKEN_NS = new AtomicLong(System.nanoTime());
+    private static final Semaphore ROOM = new Semaphore(MAX_QUEUE);
+    private static final Executor BACKGROUND = Executors.newSingleThreadExecutor();
 
     private TimedHttpServer() {}
 
@@ -125,6 +135,20 @@ public final class TimedHttpServer {
                         i++) {
                     new Thread(() -> work(Integer.MAX_VALUE)).start();
                 }
+                work(number);
+            }
+            case "defer" -> {
+                work(number);
+                ROOM.acquireUninterruptibly();
+                BACKGROUND.execute(() -> {
+                    work(number / 2);
+                    ROOM.release();
+                });
+            }
+            case "limit" -> {
+                long nowNs = System.nanoTime();
+                long intervalNs = 1_000_000_000 / Long.parseLong(path[3]);
+                LockSupport.parkNanos(NEXT_TOKEN_NS.updateAndGet(ns -> Math.max(ns, nowNs - BURST_NS) + intervalNs) - nowNs);
                 work(number);
             }
             case "hold" -> sleep(CONNECTIONS.get() > 3 && isDrawn(path[3]) ? Long.parseLong(path[4]) : number);

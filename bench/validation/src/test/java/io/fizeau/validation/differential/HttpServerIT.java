@@ -55,13 +55,13 @@ class HttpServerIT extends DifferentialCases {
 
     @Override
     int drawnCaseCount() {
-        return 8;
+        return 10;
     }
 
     @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
         long serviceUs = Math.round(logUniform(random, 500, 5_000));
-        switch (number % 8) {
+        switch (number % 10) {
             case 1 -> checkAgainstWrk(serviceUs);
             case 2 -> checkCapacity("spin", serviceUs, logUniform(random, 0.1, 20));
             case 3 -> checkLittlesLaw(40 * serviceUs, random.nextInt(2, 65));
@@ -73,6 +73,8 @@ class HttpServerIT extends DifferentialCases {
                         "/sleep/" + 4 * serviceUs,
                         "/drop/" + 4 * serviceUs + '/' + random.nextInt(10, 19),
                         "unanswered");
+            case 8 -> checkTokenBucket(serviceUs, random.nextDouble(0.4, 0.7));
+            case 9 -> checkRunningServers("/work/" + serviceUs, "/defer/" + serviceUs);
             default -> checkManagedAgainstWrk("/work/" + serviceUs, "throughput", 0.1);
         }
     }
@@ -88,6 +90,23 @@ class HttpServerIT extends DifferentialCases {
     private void checkLock(int workUs) throws Exception {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "a lock costs nothing on one CPU");
         checkGateFails("/work/" + workUs, "/spin/" + workUs, "throughput");
+    }
+
+    /** A token bucket refills while its server is stopped. */
+    private void checkTokenBucket(long workUs, double fraction) throws Exception {
+        String path = "/work/" + workUs;
+        long ratePerSecond = Math.round(fraction * fizeau("run %s%s --suites throughput --rounds 1", managed(), path).value("throughput"));
+        Matcher rate = Pattern.compile("throughput (\\S+)/s vs").matcher(checkGateFails(path, "/limit/" + workUs + '/' + ratePerSecond, "throughput"));
+        assertThat(rate.find()).isTrue();
+        assertBetween(Arrivals.parseRate(rate.group(1)) / ratePerSecond, 0.9, 1.15);
+    }
+
+    private void checkRunningServers(String baselinePath, String candidatePath) throws Exception {
+        try (RunningProcess baseline = TimedHttpServer.start();
+                RunningProcess candidate = TimedHttpServer.start()) {
+            runFailingGate("--suites throughput --url http://%s%s --url http://%s%s"
+                    .formatted(baseline.address(), baselinePath, candidate.address(), candidatePath));
+        }
     }
 
     private void checkHeldResponses(long sleepUs, int perMille, double factor) throws Exception {
