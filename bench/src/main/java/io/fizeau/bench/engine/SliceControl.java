@@ -51,7 +51,7 @@ final class SliceControl {
     private static final double ZERO_FACTOR = 1e9;
 
     private static final String CLOSED_LOOP_LATENCY = "service:p50";
-    private static final String CLIENT_BUSY = "client:busy";
+    private static final String CLIENT_CPU = "client:cpu.norm";
 
     /** For each quantity that is still suspect, its value in slices divided by that in lone forks, by attempt. */
     private final Map<String, List<Double>> suspects = new LinkedHashMap<>();
@@ -205,13 +205,13 @@ final class SliceControl {
             final RunResult inSlices = outcome.result();
             final RunResult alone = Objects.requireNonNull(lone.get(row)).result();
             if (inSlices != null && alone != null) {
-                final double rateFactor = rate(inSlices) / rate(alone);
-                final double busyFactor = clientBusy(inSlices) / clientBusy(alone);
+                // The client's busy time is the rate times its CPU time per request.
+                final double cpuFactor = clientCpuNs(inSlices) / clientCpuNs(alone);
                 ofRows.put(
                         row.name(),
-                        busyFactor > 0 && Double.isFinite(busyFactor)
-                                ? Math.sqrt(rateFactor * busyFactor)
-                                : rateFactor);
+                        rate(inSlices)
+                                / rate(alone)
+                                * (cpuFactor > 0 && Double.isFinite(cpuFactor) ? Math.sqrt(cpuFactor) : 1));
             }
         });
         final Map<String, Double> factors = new LinkedHashMap<>();
@@ -231,9 +231,9 @@ final class SliceControl {
         return result.getParams().getMode() == Mode.Throughput ? score : 1 / score;
     }
 
-    private static double clientBusy(final RunResult result) {
-        final Result<?> busy = result.getSecondaryResults().get(CLIENT_BUSY);
-        return busy == null ? Double.NaN : busy.getScore();
+    private static double clientCpuNs(final RunResult result) {
+        final Result<?> cpu = result.getSecondaryResults().get(CLIENT_CPU);
+        return cpu == null ? Double.NaN : cpu.getScore();
     }
 
     private static double factor(final double sliced, final double lone) {

@@ -366,7 +366,9 @@ class EngineTest {
         RunEvaluation evaluation = runGate();
 
         assertThat(evaluation.run().manifest().forks()).hasSize(2);
-        assertThat(forks.events).filteredOn(event -> event.startsWith("unsliced")).hasSize(1);
+        assertThat(forks.events)
+                .filteredOn(event -> event.startsWith("unsliced"))
+                .hasSize(1);
         assertThat(evaluation.gate().lines())
                 .containsExactly("Regression gate: PASSED. 1 benchmark with unchanged code.");
     }

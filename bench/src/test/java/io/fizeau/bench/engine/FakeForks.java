@@ -68,6 +68,9 @@ public final class FakeForks implements ForkLauncher {
     /** The counters of a row that measures a rate; empty for one that measures a time. */
     public Function<PlannedRow, Map<Counter, Double>> counters = row -> Map.of();
 
+    /** The client's CPU time per operation in such a row; 0 if it is not reported. */
+    double clientCpuNs;
+
     /** The rate above which an open loop has one pause of 400 ms if it measures for over 5 s. */
     public double pausingRatePerSecond = Double.POSITIVE_INFINITY;
 
@@ -200,6 +203,9 @@ public final class FakeForks implements ForkLauncher {
             counters.apply(row)
                     .forEach((counter, value) -> metrics.add(new ScalarResult(
                             counter.metric().id(), value, counter.metric().unit(), AggregationPolicy.AVG)));
+            if (clientCpuNs > 0) {
+                metrics.add(new ScalarResult(IterationMetrics.CLIENT_CPU, clientCpuNs, "ns/op", AggregationPolicy.AVG));
+            }
             return result(row, Mode.Throughput, metrics);
         }
         return result(

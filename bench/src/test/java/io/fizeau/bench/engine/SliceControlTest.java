@@ -1,9 +1,9 @@
 package io.fizeau.bench.engine;
-import io.fizeau.results.run.WorkloadLabel;
-import io.fizeau.results.diagnosis.Counter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.diagnosis.Counter;
+import io.fizeau.results.run.WorkloadLabel;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -38,7 +38,13 @@ class SliceControlTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.05, 1, 0, 0.01", "0.13, 1, 0, 0.05", "0.05, 1.25, 0.95, 1", "0.13, 1.25, 0.9, 1", "0.13, 1.43, 0.99, 1"})
+    @CsvSource({
+        "0.05, 1, 0, 0.01",
+        "0.13, 1, 0, 0.05",
+        "0.05, 1.25, 0.95, 1",
+        "0.13, 1.25, 0.9, 1",
+        "0.13, 1.43, 0.99, 1"
+    })
     void shouldKeepTheSlicesOfServersOnlyIfTheyHideNoWait(double noise, double distortion, double min, double max) {
         DoubleSupplier host = () -> Math.exp(noise * random.nextGaussian());
         int dropCount = 0;
@@ -56,14 +62,16 @@ class SliceControlTest {
         assertThat(dropCount / (double) TRIALS).isBetween(min, max);
     }
 
-    /** The second server waits, which lowers its rate and the client's busy time by the same factor. */
+    /** The second server waits, which lowers its rate, but does not change the client's CPU time per request. */
     private Map<PlannedRow, ForkOutcome> servers(double waitFactor, double... hostFactors) {
         Map<PlannedRow, ForkOutcome> outcomes = new LinkedHashMap<>();
         for (double hostFactor : hostFactors) {
             double factor = outcomes.isEmpty() ? 1 : waitFactor;
-            PlannedRow row = new PlannedRow("x.B.b", Map.of(WorkloadLabel.REQUEST, "GET /"), "side" + outcomes.size(), "", 1);
+            PlannedRow row =
+                    new PlannedRow("x.B.b", Map.of(WorkloadLabel.REQUEST, "GET /"), "side" + outcomes.size(), "", 1);
             forks.timeNs = any -> 100 * hostFactor * factor;
-            forks.counters = any -> Map.of(Counter.CLIENT_BUSY, 0.5 / factor);
+            forks.counters = any -> Map.of(Counter.MAX_IN_FLIGHT, 10.0);
+            forks.clientCpuNs = 50 * hostFactor;
             outcomes.put(row, forks.run(row, 0, 0));
         }
         return outcomes;

@@ -43,7 +43,7 @@ public final class WarmClients implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** Slower responses would mostly complete after their short slice, where their time is not measured. */
-    private static final double MAX_SLICED_P99_NS = 20e6;
+    private static final double MAX_SLICED_TAIL_NS = 30e6;
 
     private final ForkNotes scratch = new ForkNotes();
     private final Map<List<Object>, Deque<ClientJvm>> idleClientsByJvm = new HashMap<>();
@@ -96,10 +96,10 @@ public final class WarmClients implements AutoCloseable {
 
     /** A server has a CPU time only if it consists of the client's descendants, which can be stopped. */
     private static boolean toleratesShortSlices(final RunResult result) {
-        final Result<?> p99 = result.getSecondaryResults().get(IterationMetrics.SERVICE + ":p99");
+        final Result<?> tail = result.getSecondaryResults().get(IterationMetrics.SERVICE + ":p99.9");
         return result.getSecondaryResults().containsKey(Metrics.PROCESS_CPU.id())
-                && p99 != null
-                && p99.getScore() <= MAX_SLICED_P99_NS;
+                && tail != null
+                && tail.getScore() <= MAX_SLICED_TAIL_NS;
     }
 
     /** Makes a row's scenario alternate in blocks, and returns whether it had short slices. */

@@ -1,8 +1,4 @@
 package io.fizeau.bench.coordinator.cli;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.process.ManagedProcess;
@@ -21,6 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -148,7 +148,8 @@ public final class TimedHttpServer {
             case "limit" -> {
                 long nowNs = System.nanoTime();
                 long intervalNs = 1_000_000_000 / Long.parseLong(path[3]);
-                LockSupport.parkNanos(NEXT_TOKEN_NS.updateAndGet(ns -> Math.max(ns, nowNs - BURST_NS) + intervalNs) - nowNs);
+                LockSupport.parkNanos(
+                        NEXT_TOKEN_NS.updateAndGet(ns -> Math.max(ns, nowNs - BURST_NS) + intervalNs) - nowNs);
                 work(number);
             }
             case "hold" -> sleep(CONNECTIONS.get() > 3 && isDrawn(path[3]) ? Long.parseLong(path[4]) : number);

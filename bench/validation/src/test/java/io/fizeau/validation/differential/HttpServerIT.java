@@ -95,8 +95,11 @@ class HttpServerIT extends DifferentialCases {
     /** A token bucket refills while its server is stopped. */
     private void checkTokenBucket(long workUs, double fraction) throws Exception {
         String path = "/work/" + workUs;
-        long ratePerSecond = Math.round(fraction * fizeau("run %s%s --suites throughput --rounds 1", managed(), path).value("throughput"));
-        Matcher rate = Pattern.compile("throughput (\\S+)/s vs").matcher(checkGateFails(path, "/limit/" + workUs + '/' + ratePerSecond, "throughput"));
+        long ratePerSecond = Math.round(fraction
+                * fizeau("run %s%s --suites throughput --rounds 1", managed(), path)
+                        .value("throughput"));
+        Matcher rate = Pattern.compile("throughput (\\S+)/s vs")
+                .matcher(checkGateFails(path, "/limit/" + workUs + '/' + ratePerSecond, "throughput"));
         assertThat(rate.find()).isTrue();
         assertBetween(Arrivals.parseRate(rate.group(1)) / ratePerSecond, 0.9, 1.15);
     }
