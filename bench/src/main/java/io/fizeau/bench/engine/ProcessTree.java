@@ -16,7 +16,9 @@ public final class ProcessTree implements AutoCloseable {
     /** Takes ownership of processes that this JVM has started. */
     public ProcessTree(final List<ProcessHandle> roots) {
         this.roots = List.copyOf(roots);
-        guard();
+        if (!roots.isEmpty()) {
+            guard();
+        }
     }
 
     /** Updates the members, and registers them with the reaper. Returns false if the reaper is not available. */

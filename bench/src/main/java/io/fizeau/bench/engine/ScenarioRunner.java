@@ -122,8 +122,13 @@ final class ScenarioRunner implements AutoCloseable {
             }
             final Map<PlannedRow, ForkOutcome> usable =
                     usableOutcomes(slicedRows, forks, wasSuspended, distortionSuspects, control);
-            // Unchanged code ends after this round. If it does go on, the next round has the control.
-            if (round > 0 || usable.isEmpty() || !ranUnchangedCode(lone) || !ranUnchangedCode(usable)) {
+            // Unchanged code ends after this round, and needs only a rough score. If it goes on, the next round has the
+            // control.
+            if (round > 0
+                    || usable.isEmpty()
+                    || !ranUnchangedCode(lone)
+                    || !ranUnchangedCode(usable)
+                    || SliceControl.differGrossly(usable, lone)) {
                 if (!lone.isEmpty() && !usable.isEmpty()) {
                     final List<PlannedRow> skippedRows = new ArrayList<>(slicedRows);
                     skippedRows.removeAll(lone.keySet());

@@ -362,7 +362,7 @@ class EngineTest {
     void shouldPassAfterOneRoundWithoutRepeatingTheControlIfAllCodeIsUnchanged() {
         isControlled = true;
         forks.unchangedBenchmarks.addAll(benchmarks);
-        forks.sliceFactor = row -> 1.5;
+        forks.sliceFactor = row -> 1.3;
         RunEvaluation evaluation = runGate();
 
         assertThat(evaluation.run().manifest().forks()).hasSize(2);
@@ -371,6 +371,18 @@ class EngineTest {
                 .hasSize(1);
         assertThat(evaluation.gate().lines())
                 .containsExactly("Regression gate: PASSED. 1 benchmark with unchanged code.");
+    }
+
+    @Test
+    void shouldNotReportAGrosslyDistortedScoreForUnchangedCode() {
+        isControlled = true;
+        forks.unchangedBenchmarks.addAll(benchmarks);
+        forks.sliceFactor = row -> 3;
+
+        assertThat(runGate().run().rows())
+                .flatMap(Row::forks)
+                .map(ForkMetrics::timeNs)
+                .containsExactly(100.0, 100.0);
     }
 
     @Test
@@ -419,13 +431,13 @@ class EngineTest {
     void shouldKeepTheGatesErrorRates(int benchmarkCount, double noise, int trials) {
         selectBenchmarks(benchmarkCount);
 
-        List<GateOutcome> same = simulateGates(index -> noise, NoiseShape.NORMAL, 1, growingLimit(), trials);
+        List<GateOutcome> same = simulateGates(index -> noise, NoiseShape.NORMAL, 1, EngineTest::growingLimit, trials);
 
         assertThat(fraction(same, GateOutcome.REGRESSED)).isLessThanOrEqualTo(0.05);
         if (benchmarkCount <= 20 && noise <= 0.04) {
             assertThat(fraction(same, GateOutcome.PASSED)).isGreaterThanOrEqualTo(0.95);
             assertThat(fraction(
-                            simulateGates(index -> noise, NoiseShape.NORMAL, 1.25, growingLimit(), trials),
+                            simulateGates(index -> noise, NoiseShape.NORMAL, 1.25, EngineTest::growingLimit, trials),
                             GateOutcome.REGRESSED))
                     .isGreaterThanOrEqualTo(0.9);
         }
@@ -456,7 +468,7 @@ class EngineTest {
         selectBenchmarks(benchmarkCount);
 
         assertThat(fraction(
-                        simulateGates(EngineTest::typicalNoise, NoiseShape.NORMAL, 1, growingLimit(), 200),
+                        simulateGates(EngineTest::typicalNoise, NoiseShape.NORMAL, 1, EngineTest::growingLimit, 200),
                         GateOutcome.PASSED))
                 .isGreaterThanOrEqualTo(0.95);
     }
@@ -464,7 +476,7 @@ class EngineTest {
     @Test
     void shouldRarelyPassARegressionJustBeyondTheThreshold() {
         assertThat(fraction(
-                        simulateGates(index -> 0.04, NoiseShape.NORMAL, 1.101, growingLimit(), 200),
+                        simulateGates(index -> 0.04, NoiseShape.NORMAL, 1.101, EngineTest::growingLimit, 200),
                         GateOutcome.PASSED))
                 .isLessThanOrEqualTo(0.05);
     }
@@ -518,8 +530,8 @@ class EngineTest {
     }
 
     /** This time limit has no fixed part, as for slow forks. */
-    private static Supplier<SequentialStop> growingLimit() {
-        return () -> gateStop(Duration.ZERO, true);
+    private static SequentialStop growingLimit() {
+        return gateStop(Duration.ZERO, true);
     }
 
     private static SequentialStop gateStop(Duration timeLimit, boolean growsWithWork) {

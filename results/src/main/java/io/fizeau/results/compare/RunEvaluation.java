@@ -12,6 +12,7 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Metric;
@@ -311,9 +312,13 @@ public final class RunEvaluation {
         final Duration limit = extraTime.plusSeconds(
                 run.manifest().stopping().map(StoppingStatus::timeLimitSeconds).orElse(0L));
         return Optional.of("Those rounds would take about " + NumberFormats.estimate(extraTime) + " more: "
-                + (design() == ComparisonDesign.SEQUENTIAL
-                        ? "use --time-limit " + (limit.toMinutes() + 1) + 'm'
-                        : "raise --rounds")
+                + run.manifest()
+                        .stopping()
+                        // Otherwise the run has stopped by other checks than these.
+                        .map(status -> status.state() == StoppingState.TIME_LIMIT
+                                ? "use --time-limit " + (limit.toMinutes() + 1) + 'm'
+                                : "repeat the run with these options")
+                        .orElse("raise --rounds")
                 + ", or give a noisy benchmark its own --threshold PATTERN=PERCENT");
     }
 

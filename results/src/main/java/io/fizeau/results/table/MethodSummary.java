@@ -5,6 +5,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -28,7 +29,14 @@ final class MethodSummary {
                         describeSlicing(run),
                         run.manifest()
                                 .stopping()
-                                .map(MethodSummary::describeStopping)
+                                .map(status -> status.state() == StoppingState.RESOLVED
+                                                && status.precision() == 0
+                                                && run.manifest()
+                                                        .comparison()
+                                                        .checks()
+                                                        .failOnRegression()
+                                        ? "Stopped when the regression gate was decided."
+                                        : describeStopping(status))
                                 .orElse(""))
                 : "";
     }

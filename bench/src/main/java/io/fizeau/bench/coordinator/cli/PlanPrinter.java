@@ -204,7 +204,7 @@ final class PlanPrinter implements RunListener {
     }
 
     private static String unit(final RowPlan rows) {
-        return rows.sendsRequests() ? "block" : "fork";
+        return rows.sendsRequests() ? "trial" : "fork";
     }
 
     /** Names the suites that run in only some of the rounds; empty if there are none. */

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.experiment;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ public record ClassPath(List<String> elements) {
             }
         } else if (Files.isDirectory(path)) {
             entries.add(path.toRealPath());
-        } else if (Files.exists(path) && path.toString().matches(".*\\.(jar|zip)") && entries.add(path.toRealPath())) {
+        } else if (Files.exists(path) && isArchive(path) && entries.add(path.toRealPath())) {
             for (final String url : manifestClassPath(path).split("\\s+", -1)) {
                 if (!url.isEmpty()) {
                     add(
@@ -112,6 +113,13 @@ public record ClassPath(List<String> elements) {
                             entries);
                 }
             }
+        }
+    }
+
+    /** A JVM loads from an archive of any name. Build tools also list other files, such as POMs. */
+    private static boolean isArchive(final Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return file.toString().matches(".*\\.(jar|zip)") || (in.read() == 'P' && in.read() == 'K');
         }
     }
 

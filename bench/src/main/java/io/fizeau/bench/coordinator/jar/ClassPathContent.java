@@ -28,6 +28,7 @@ import java.util.zip.ZipFile;
 /** The checksums of a class path's files without its build metadata, and which of its classes could read class files. Not thread-safe. */
 final class ClassPathContent {
     private static final String COMPILER_HINTS = "META-INF/CompilerHints";
+    private static final String MAVEN_DIRECTORY = "META-INF/maven";
     private static final Pattern CLASS_FILE = Pattern.compile("^META-INF/versions/\\d+/|\\.class$");
 
     /** The entries of a {@code Class-Path} are compared by their content. */
@@ -43,6 +44,12 @@ final class ClassPathContent {
 
     /** The same for all other files, by path. */
     final Map<String, List<Long>> resources = new HashMap<>();
+
+    /** The same for Maven's descriptions of the artifacts, without their timestamps. */
+    final Map<String, List<Long>> mavenMetadata = new HashMap<>();
+
+    /** The classes that name such a file, for example to find a version. */
+    final Set<String> mavenMetadataReaders = new HashSet<>();
 
     /** JMH's compile commands, whose order varies between builds. */
     final Set<String> compilerHints = new HashSet<>();
@@ -96,17 +103,28 @@ final class ClassPathContent {
 
     private void add(final String path, final byte[] bytes) throws IOException {
         final String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        if (path.endsWith(".class") && !path.endsWith("module-info.class")) {
+        if (isClassAtItsOwnPath(path, text)) {
             addClass(path, text);
         } else if (path.equals(COMPILER_HINTS)) {
             compilerHints.addAll(
                     new String(bytes, StandardCharsets.UTF_8).lines().toList());
         } else if (path.equals(JarFile.MANIFEST_NAME)) {
             addManifest(new Manifest(new ByteArrayInputStream(bytes)));
-        } else if (!path.startsWith("META-INF/maven/") && !path.equals(ClassPath.BENCHMARK_LIST)) {
+        } else if (path.startsWith(MAVEN_DIRECTORY)) {
+            addChecksum(mavenMetadata, path, text.replaceAll("(?m)^#.*\\R", ""));
+        } else if (!path.equals(ClassPath.BENCHMARK_LIST)) {
             addChecksum(resources, path, text);
             hasResourceThatNamesClassFile |= !path.startsWith("META-INF/") && namesClassFile(text);
         }
+    }
+
+    /** The class log would have another name for a class under a prefix such as {@code BOOT-INF/classes}, so that is a resource. */
+    private static boolean isClassAtItsOwnPath(final String path, final String content) {
+        final String name = CLASS_FILE.matcher(path).replaceAll("");
+        // In the constant pool, the length precedes a name.
+        return path.endsWith(".class")
+                && !name.equals("module-info")
+                && content.contains((char) (name.length() & 0xff) + name);
     }
 
     /** Strings and the names of called methods appear literally in the constant pool. */
@@ -121,6 +139,9 @@ final class ClassPathContent {
         }
         if (content.contains("getResource") || content.contains("getSystemResource")) {
             resourceReaders.add(name);
+        }
+        if (content.contains(MAVEN_DIRECTORY) || content.contains("pom.properties")) {
+            mavenMetadataReaders.add(name);
         }
         if (namesClassFile(content)) {
             classFileNamers.add(name);

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.jar;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -53,6 +54,9 @@ final class CodeDifference {
             Stream.concat(first.classes.keySet().stream(), other.classes.keySet().stream())
                     .filter(name -> !Objects.equals(first.classes.get(name), other.classes.get(name)))
                     .forEach(changedClasses::add);
+            if (!first.mavenMetadata.equals(other.mavenMetadata)) {
+                changedClasses.addAll(first.mavenMetadataReaders);
+            }
         }
         return Optional.of(new CodeDifference(first, changedClasses));
     }
@@ -73,9 +77,16 @@ final class CodeDifference {
         return true;
     }
 
-    /** Returns the number of classes that were changed, added or removed. */
+    /** Returns the number of classes that were changed, added or removed, or that read changed metadata. */
     int classCount() {
         return changedClasses.size();
+    }
+
+    /** Returns whether a benchmark's project, which shares the first two parts of its package name, can find files beside its jar. */
+    boolean mayReadOtherFiles(final String benchmark) {
+        final String[] parts = benchmark.split("[.]", -1);
+        final String prefix = String.join(".", Arrays.copyOf(parts, Math.max(0, Math.min(2, parts.length - 2)))) + '.';
+        return first.classPathReaders.stream().anyMatch(name -> name.startsWith(prefix));
     }
 
     /**

@@ -135,9 +135,11 @@ public final class JarPlan implements RowPlan {
     private void addNotes(final Experiment experiment) {
         difference
                 .filter(any -> !isUnchanged())
-                .ifPresent(code -> notes.add("Only " + code.classCount()
-                        + (code.classCount() == 1 ? " class differs" : " classes differ")
-                        + ". A benchmark that loads no such class ends after one round; --rounds measures all."));
+                .ifPresent(
+                        code -> notes.add(
+                                "Only " + code.classCount()
+                                        + (code.classCount() == 1 ? " class differs" : " classes differ")
+                                        + ". A benchmark that loads no such class ends after one round, which shortens the run; --rounds measures all."));
         if (!uncompared.isEmpty() && experiment.get(FAIL_ON_REGRESSION)) {
             notes.add(
                     "The gate cannot pass without what is not compared. After '--', set it with -bm, -t or -p, or exclude it with -e.");
@@ -247,7 +249,11 @@ public final class JarPlan implements RowPlan {
     public boolean isUnchanged() {
         return uncompared.isEmpty()
                 && difference.filter(code -> code.classCount() == 0).isPresent()
-                && forks.values().stream().allMatch(fork -> difference(fork).isPresent());
+                && forks.values().stream()
+                        .allMatch(fork -> difference(fork)
+                                .filter(code -> !code.mayReadOtherFiles(
+                                        fork.benchmark().key().benchmark()))
+                                .isPresent());
     }
 
     /** Returns the classes that could change a fork's result; empty if its benchmark must be measured anyway. */

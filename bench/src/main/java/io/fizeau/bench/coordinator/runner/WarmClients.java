@@ -179,7 +179,7 @@ public final class WarmClients implements AutoCloseable {
 
         @Override
         public ProcessTree processes() {
-            return Objects.requireNonNull(client).processes();
+            return client == null ? new ProcessTree(List.of()) : client.processes();
         }
 
         @Override

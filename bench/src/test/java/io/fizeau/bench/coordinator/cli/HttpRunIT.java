@@ -138,9 +138,23 @@ class HttpRunIT {
                         .contains("invalid: failed requests");
             }
             assertThat(Files.readAllLines(pids))
-                    .as("a server for the preflight, and one for each block")
-                    .hasSize(5)
+                    .as("a server for the preflight, and at least one for each suite and round")
+                    .hasSizeGreaterThanOrEqualTo(5)
                     .allMatch(pid -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void shouldMeasureServersOneAtATimeIfTheyCannotRunTogether() throws Exception {
+        Path file = Files.writeString(home.resolve("servers.yaml"), """
+                url: http://{host}:{port}/sleep/1000
+                command: 'kill -0 "$(cat pid)" && exit 9; echo $$ >pid; exec %s'
+                variants: {a: {}, b: {}}
+                """.formatted(TimedHttpServer.command()));
+        try (FizeauProcess fizeau = run(file + " --suites roundtrip --rounds 1")) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            assertThat(fizeau.out() + fizeau.err()).contains("fail in slices, but not alone");
         }
     }
 

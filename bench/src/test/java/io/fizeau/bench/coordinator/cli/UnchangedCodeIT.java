@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gate skips the benchmarks that a change cannot affect, and no others. */
@@ -61,6 +64,30 @@ class UnchangedCodeIT {
         assertThat(DryRun.of(home, "run", same, "--against", base, "--rounds=4").plan())
                 .contains("4 rounds");
         assertThat(DryRun.of(home, "run", same, "--against", "self").plan()).contains("4 rounds");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "META-INF/maven/demo/pom.properties, '', true",
+        "META-INF/maven/demo/pom.properties, pom.properties, false",
+        "plugins/demo/Impl.class, '', false",
+        "../beside, getCodeSource, false"
+    })
+    void shouldPassAtOnceOnlyIfNoCodeCanReadADifferentFile(String file, String constant, boolean isUnchanged)
+            throws IOException {
+        String classes = "class Reader { String text = \"" + constant + "\"; }";
+        List<String> jars = new ArrayList<>();
+        for (String content : List.of("1", "2")) {
+            Map<String, String> resources = file.startsWith("..") ? Map.of() : Map.of(file, content);
+            jars.add(JmhJar.write(home.resolve(content + ".jar"), "@Benchmark public void run() {}", classes, resources)
+                    .toString());
+        }
+
+        String plan =
+                DryRun.of(home, "run", jars.get(0), "--against", jars.get(1)).plan();
+
+        assertThat(plan.contains("Nothing was measured")).as(plan).isEqualTo(isUnchanged);
+        assertThat(plan.contains("ends after one round")).as(plan).isEqualTo(!constant.isEmpty());
     }
 
     @Test
