@@ -30,7 +30,9 @@ public final class JmhJar {
             throws IOException {
         Path classes = Files.createTempDirectory(jar.getParent(), "classes");
         for (Map.Entry<String, String> resource : resources.entrySet()) {
-            Files.writeString(classes.resolve(resource.getKey()), resource.getValue());
+            Path file = classes.resolve(resource.getKey());
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, resource.getValue());
         }
         Path source = Files.writeString(
                 Files.createTempDirectory(jar.getParent(), "source").resolve("Demo.java"),
