@@ -34,7 +34,7 @@ class UnchangedCodeIT {
             + state("Reflection", "try { Class.forName(\"demo.Added\"); ms = 10; } catch (ClassNotFoundException e) {}")
             + state(
                     "ClassFile",
-                    "ms = new String(getClass().getResourceAsStream(\"Changed.class\").readAllBytes()).contains(\"slow\") ? 10 : 1;")
+                    "ms = new String(getClass().getResourceAsStream(\"/demo/Changed.class\").readAllBytes()).contains(\"slow\") ? 10 : 1;")
             + state("Resource", "ms = getClass().getResourceAsStream(\"/work\").readAllBytes().length;")
             + state("Child", """
                     if (ms == 1) ms += new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp",
