@@ -96,8 +96,7 @@ class HttpServerIT extends DifferentialCases {
     private void checkTokenBucket(long workUs, double fraction) throws Exception {
         String path = "/work/" + workUs;
         long ratePerSecond = Math.round(fraction
-                * fizeau("run %s%s --suites throughput", managed(), path)
-                        .value("throughput"));
+                * fizeau("run %s%s --suites throughput", managed(), path).value("throughput"));
         Matcher rate = Pattern.compile("throughput (\\S+)/s vs")
                 .matcher(checkGateFails(path, "/limit/" + workUs + '/' + ratePerSecond, "throughput"));
         assertThat(rate.find()).isTrue();
