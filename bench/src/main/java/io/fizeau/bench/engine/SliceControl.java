@@ -44,7 +44,7 @@ final class SliceControl {
     /** The distortion that the attempts must exclude for a server. */
     private static final double SERVER_LIMIT = 1.25;
 
-    /** The allowance for noise in the logarithm of a server's factor: 1.6 times its standard deviation per attempt on a shared VM. */
+    /** The allowance for noise in the logarithm of a server's factor: 1.6 times an assumed standard deviation of 10% per attempt. */
     private static final double SERVER_MARGIN = 0.16;
 
     private static final int MAX_SERVER_ATTEMPTS = 4;
