@@ -295,6 +295,7 @@ final class ScenarioRunner implements AutoCloseable {
             progress.onMessage(
                     "Measuring " + row.scenarioLabel() + " in blocks instead of short time slices: " + reason);
             spareGroups.discard(row);
+            confirmedRows.removeIf(other -> other.scenarioLabel().equals(row.scenarioLabel()));
             control.restart();
         }
         return isLengthened;

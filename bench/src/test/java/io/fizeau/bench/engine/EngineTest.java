@@ -223,6 +223,15 @@ class EngineTest {
     }
 
     @Test
+    void shouldRepeatTheControlIfTheSlicesAreLengthenedInALaterRound() {
+        isControlled = true;
+        forks.longSliceFactor = row -> 0.5;
+        forks.script("a", Fate.SUCCEEDS, Fate.IS_DISTORTED, Fate.IS_DISTORTED);
+
+        assertThat(run(3).rows()).flatMap(Row::forks).map(ForkMetrics::timeNs).containsOnly(100.0);
+    }
+
+    @Test
     void shouldUseTheGroupOfARepeatedControlAsTheNextRound() {
         isControlled = true;
         forks.sliceFactor = row -> Collections.frequency(forks.events, "unsliced a") == 1 ? 2 : 1;
