@@ -56,6 +56,7 @@ final class KeyDirectoryTrustManager extends X509ExtendedTrustManager {
         requireValid(chain);
         try {
             delegate.checkServerTrusted(chain, authType);
+            ResumptionCounts.onFullHandshake();
         } catch (final CertificateException e) {
             throw untrusted(chain[0], e);
         }

@@ -11,6 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -22,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS configuration shared by all transports: TLS 1.3 only, peer verification against the key directory, and
- * optional client authentication. Servers issue no session tickets and resume no sessions, so every handshake has the
+ * optional client authentication. By default, servers issue no session tickets and resume no sessions, so every handshake has the
  * same cost and no peer is accepted after its certificate has expired.
  *
  * <p>A transport adds {@link #options()} to its own options, delegates to {@link #availability(Settings)}, and creates
- * one instance per node, which loads the keys. Immutable and thread-safe.
+ * one instance per node, which loads the keys. Thread-safe.
  */
 public final class TlsContexts {
     /** The JSSE provider. */
@@ -39,7 +40,19 @@ public final class TlsContexts {
             false,
             "mutual TLS: the client presents a certificate, and the server requires a trusted one");
 
-    private static final List<Option<?>> OPTIONS = List.of(KeyDirectory.KEYS, PROVIDER, CLIENT_AUTH);
+    /** Whether sessions are resumed. */
+    public static final Option<Boolean> RESUME = Option.flag(
+            "resume",
+            false,
+            "TLS session resumption with tickets, which saves the certificate's signature and its verification");
+
+    /** A ticket serves once, and the JDK keeps one per peer. So that concurrent handshakes each have one, connections take this many sessions in turn. */
+    static final int SESSION_COUNT = 256;
+
+    /** Only a key of the session cache. Without a dot, it is not sent as a server name. */
+    private static final String SESSION_HOST = "fizeau";
+
+    private static final List<Option<?>> OPTIONS = List.of(KeyDirectory.KEYS, PROVIDER, CLIENT_AUTH, RESUME);
     private static final String PROTOCOL = "TLSv1.3";
     private static final int MAX_TICKET_LIFETIME_SECONDS = Math.toIntExact(TimeUnit.DAYS.toSeconds(7));
     /**
@@ -55,16 +68,23 @@ public final class TlsContexts {
     private final SSLContext clientContext;
     private final boolean needsClientAuth;
     private final boolean isJdkProvider;
+    private final boolean resumes;
+    private final AtomicInteger connectCount = new AtomicInteger();
 
     private TlsContexts(
             final SSLContext serverContext,
             final SSLContext clientContext,
             final boolean needsClientAuth,
-            final boolean isJdkProvider) {
-        this.serverContext = serverContext;
+            final boolean isJdkProvider,
+            final boolean resumes) {
+        this.serverContext = resumes ? serverContext : withoutTickets(serverContext);
         this.clientContext = clientContext;
         this.needsClientAuth = needsClientAuth;
         this.isJdkProvider = isJdkProvider;
+        this.resumes = resumes;
+        clientContext
+                .getClientSessionContext()
+                .setSessionCacheSize(4 * SESSION_COUNT); // Conscrypt gets two tickets each time
     }
 
     /** Returns the options that a TLS transport adds to its own. */
@@ -97,10 +117,11 @@ public final class TlsContexts {
             final Provider provider =
                     settings.get(PROVIDER) == TlsProvider.CONSCRYPT ? ConscryptProvider.create() : null;
             return new TlsContexts(
-                    withoutTickets(newContext(provider, keyManagers, trustManagers)),
+                    newContext(provider, keyManagers, trustManagers),
                     newContext(provider, isMutual ? keyManagers : new KeyManager[0], trustManagers),
                     isMutual,
-                    provider == null);
+                    provider == null,
+                    settings.get(RESUME));
         } catch (final GeneralSecurityException e) {
             throw TransportException.badRequest("TLS 1.3 cannot be set up from the " + keys + ": " + e.getMessage(), e);
         }
@@ -133,7 +154,12 @@ public final class TlsContexts {
      * @param applicationProtocols the protocols to negotiate with ALPN, if any.
      */
     public SSLEngine newEngine(final boolean isAccepted, final String... applicationProtocols) {
-        final SSLEngine engine = (isAccepted ? serverContext : clientContext).createSSLEngine();
+        final SSLEngine engine = resumes && !isAccepted
+                ? clientContext.createSSLEngine(nextSessionHost(), 1)
+                : (isAccepted ? serverContext : clientContext).createSSLEngine();
+        if (resumes && !isJdkProvider) {
+            ConscryptProvider.useTickets(engine);
+        }
         engine.setUseClientMode(!isAccepted);
         final SSLParameters parameters = isAccepted ? serverParameters() : clientParameters();
         parameters.setApplicationProtocols(applicationProtocols);
@@ -148,14 +174,26 @@ public final class TlsContexts {
      * @throws IOException if the socket is no longer connected.
      */
     public SSLSocket newSocket(final Socket socket, final boolean isAccepted) throws IOException {
-        // Omit host and port, by which a client would look up a cached session.
-        if ((isAccepted ? serverContext : clientContext).getSocketFactory().createSocket(socket, null, -1, true)
+        // A client looks up a cached session by host and port.
+        final boolean mayResume = resumes && !isAccepted;
+        if ((isAccepted ? serverContext : clientContext)
+                        .getSocketFactory()
+                        .createSocket(
+                                socket, mayResume ? nextSessionHost() : null, mayResume ? socket.getPort() : -1, true)
                 instanceof SSLSocket sslSocket) {
             sslSocket.setUseClientMode(!isAccepted);
+            if (resumes && !isJdkProvider) {
+                ConscryptProvider.useTickets(sslSocket);
+            }
             sslSocket.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
             return sslSocket;
         }
         throw new IOException("the provider's sockets are not TLS sockets");
+    }
+
+    private String nextSessionHost() {
+        ResumptionCounts.onAttempt();
+        return SESSION_HOST + Math.floorMod(connectCount.getAndIncrement(), SESSION_COUNT);
     }
 
     /** Returns whether the provider performs better with direct buffers than with heap buffers. */
@@ -187,6 +225,14 @@ public final class TlsContexts {
                 "put org.conscrypt:conscrypt-openjdk-uber on the class path, or omit provider=conscrypt";
 
         private ConscryptProvider() {}
+
+        static void useTickets(final SSLEngine engine) {
+            Conscrypt.setUseSessionTickets(engine, true);
+        }
+
+        static void useTickets(final SSLSocket socket) {
+            Conscrypt.setUseSessionTickets(socket, true);
+        }
 
         static Availability availability() {
             try {

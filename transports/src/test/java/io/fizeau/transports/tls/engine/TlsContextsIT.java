@@ -122,6 +122,26 @@ class TlsContextsIT {
                 .satisfies(e -> assertThat(TlsErrors.reason(e)).contains("it presented no certificate"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"jdk,true", "jdk,false", "conscrypt,true", "conscrypt,false"})
+    void shouldCountAResumptionOnlyIfTheServerAcceptsIt(final String provider, final boolean accepts)
+            throws SSLException {
+        final TlsContexts client = contexts(TestKeys.directory(), Map.of("provider", provider, "resume", "true"));
+        final TlsContexts server = contexts(TestKeys.directory(), Map.of("provider", provider, "resume", "" + accepts));
+        int fullBytes = 0;
+        for (int i = 0; i < TlsContexts.SESSION_COUNT; i++) {
+            fullBytes = handshake(client.newEngine(false), server.newEngine(true));
+        }
+        final ResumptionCounts before = ResumptionCounts.current();
+
+        final int bytes = handshake(client.newEngine(false), server.newEngine(true));
+
+        assertThat(ResumptionCounts.current().resumedFractionSince(before)).isEqualTo(accepts ? 1 : 0);
+        assertThat(bytes < fullBytes - 300)
+                .as("the server omits its certificate")
+                .isEqualTo(accepts);
+    }
+
     private static void assertRejected(final String provider, final Path keys, final String reason) {
         final TlsContexts local = contexts(TestKeys.directory(), Map.of("provider", provider));
         final TlsContexts remote = contexts(keys, Map.of("provider", provider));

@@ -9,7 +9,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 
-/** The client side of a bidirectional stream. It opens when the server's headers arrive. */
+/** The client side of a bidirectional stream. It opens when the call is ready, a round trip before the server's headers. */
 final class ClientStreamConnection extends StreamConnection {
     private final ManagedChannel channel;
     private final ClientCall<byte[], byte[]> call;
@@ -61,9 +61,11 @@ final class ClientStreamConnection extends StreamConnection {
         private boolean hasOpened;
 
         @Override
-        public void onHeaders(final Metadata headers) {
-            hasOpened = true;
-            dispatchOpen();
+        public void onReady() {
+            if (!hasOpened) {
+                hasOpened = true;
+                dispatchOpen();
+            }
         }
 
         @Override

@@ -84,7 +84,7 @@ abstract class ClientChannel<E extends Exchange> extends ChannelInboundHandlerAd
         }
     }
 
-    /** Reports that the connection can take requests. */
+    /** Reports that all handshakes are complete. */
     final void onReady() {
         isConnected = true;
         owner.onConnected();
@@ -157,7 +157,10 @@ abstract class ClientChannel<E extends Exchange> extends ChannelInboundHandlerAd
     public final void channelUnregistered(final ChannelHandlerContext context) {
         retire();
         if (!isConnected) {
+            exchanges().forEach(owner::onUnprocessed); // HTTP/2 sends its first request before the server's preface
             owner.onConnectFailed("cannot connect: " + (hasFailed() ? failure : "closed by the server"));
+            owner.onClosed(this);
+            return;
         }
         for (final E exchange : exchanges()) {
             if (hasFailed()) {

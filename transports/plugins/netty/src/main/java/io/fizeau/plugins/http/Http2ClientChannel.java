@@ -25,7 +25,7 @@ import io.netty.util.collection.IntObjectMap;
 import java.util.List;
 import java.util.Objects;
 
-/** An HTTP/2 connection. It takes requests once the server's SETTINGS have said how many streams it allows. */
+/** An HTTP/2 connection. Its first request follows the preface at once (RFC 9113, 3.4). Others wait for the server's SETTINGS. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes its stream
 final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
     /** The owner takes each chunk at once, so flow control need not limit the responses. */
@@ -68,6 +68,11 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
     @Override
     void onEstablished() {
         channel.flush(); // the connection preface
+        // A task, because Netty reports a connect before the codec has seen it.
+        channel.eventLoop().execute(() -> {
+            offerSlots();
+            owner.onReadComplete();
+        });
     }
 
     @Override
@@ -102,7 +107,9 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
 
     private void offerSlots() {
         while (offeredSlots + connection.numActiveStreams()
-                < Math.min(config.maxStreams(), connection.local().maxActiveStreams())) {
+                < Math.min(
+                        hasSettings ? config.maxStreams() : 1,
+                        connection.local().maxActiveStreams())) {
             offeredSlots++;
             offerSlot();
         }

@@ -36,6 +36,7 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
     private final UnwrittenBytes unwritten;
     private int freeSlots;
     private boolean hasOpened;
+    private boolean isConnected; // HTTP/2 opens before the server has answered its preface
     private boolean isRetired;
     private boolean isPaused;
 
@@ -70,7 +71,7 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
     }
 
     private void onConnectTimeout() {
-        if (!hasOpened) {
+        if (!isConnected) {
             dispatchClose(CloseReason.UNREACHABLE);
         }
     }
@@ -140,6 +141,11 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
     }
 
     @Override
+    public void onConnected() {
+        isConnected = true;
+    }
+
+    @Override
     public void onRetired(final ClientChannel<MessageExchange> channel) {
         isRetired = true;
     }
@@ -182,7 +188,7 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
         if (!lifecycle.isClosed() && (tlsFailure.isPresent() || (client.hasFailed() && !isIoError))) {
             node.reportRejection(RecoveryAction.FAIL_BENCHMARK, remoteAddress(), tlsFailure.orElse(client.failure()));
             dispatchClose(CloseReason.PROTOCOL_ERROR);
-        } else if (hasOpened) {
+        } else if (isConnected) {
             dispatchClose(isIoError || !inFlight.isEmpty() ? CloseReason.PEER_LOST : CloseReason.PEER_CLOSED);
         } else {
             dispatchClose(CloseReason.UNREACHABLE);

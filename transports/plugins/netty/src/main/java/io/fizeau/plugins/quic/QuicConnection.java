@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * A connection over a fixed set of bidirectional streams. Each message has a four-byte length prefix. Confined to the event
  * loop.
  *
- * <p>The first frame of each stream is a preface with the number of streams. The server sends its prefaces once it has all
- * of the client's, which opens the connection. For a graceful close, one side finishes its streams, and the other finishes
+ * <p>The client's first frame on each stream is a preface with the number of streams, and its messages follow at once. The first
+ * preface opens the server's side. For a graceful close, one side finishes its streams, and the other finishes
  * its own when it has consumed all messages.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed operation closes the channel
@@ -63,7 +63,8 @@ final class QuicConnection extends LoopConnection {
     private @Nullable QuicChannel channel;
     private @Nullable ByteBuf batch;
     private int nextStreamIndex;
-    private int prefaceCount;
+    private boolean hasOpened;
+    private boolean isPaused;
     private int finishedInputCount;
     private long unwrittenBytes;
     private long uncheckedPackets; // written since the library was last known to hold nothing back
@@ -151,6 +152,7 @@ final class QuicConnection extends LoopConnection {
 
     void addStream(final QuicStreamChannel stream) {
         streams.add(stream);
+        stream.config().setAutoRead(!isPaused);
         stream.pipeline()
                 .addLast(
                         new LengthFieldBasedFrameDecoder(
@@ -172,31 +174,37 @@ final class QuicConnection extends LoopConnection {
 
     private void writePreface(final QuicStreamChannel stream) {
         stream.writeAndFlush(stream.alloc().ioBuffer().writeInt(Integer.BYTES).writeInt(node.streamCount()));
+        if (streams.size() == node.streamCount()) {
+            open();
+        }
     }
 
-    private void onPreface(final ByteBuf preface) {
-        if (preface.readableBytes() != Integer.BYTES || preface.readInt() != node.streamCount()) {
-            dispatchClose(CloseReason.PROTOCOL_ERROR);
-            return;
-        }
-        prefaceCount++;
-        if (isServer && prefaceCount == node.streamCount()) {
-            streams.forEach(this::writePreface);
-        }
-        // On the client, a message may overtake the preface of another stream.
-        if (prefaceCount == (isServer ? node.streamCount() : 1)) {
+    private void open() {
+        if (!hasOpened) {
+            hasOpened = true;
             dispatchOpen();
         }
     }
 
+    private void onPreface(final Channel stream, final ByteBuf preface) {
+        if (preface.readableBytes() != Integer.BYTES || preface.readInt() != node.streamCount()) {
+            dispatchClose(CloseReason.PROTOCOL_ERROR);
+            return;
+        }
+        if (isOutputShut) { // the other streams were finished before this one arrived
+            stream.writeAndFlush(QuicStreamFrame.EMPTY_FIN);
+        }
+        open();
+    }
+
     private void onConnectTimeout() {
-        if (prefaceCount == 0) {
+        if (!hasOpened) {
             onLost();
         }
     }
 
     private void onLost() {
-        dispatchClose(prefaceCount == 0 ? CloseReason.UNREACHABLE : CloseReason.PEER_LOST);
+        dispatchClose(hasOpened ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
     }
 
     @Override
@@ -326,17 +334,19 @@ final class QuicConnection extends LoopConnection {
 
     @Override
     protected void pauseReading() {
+        isPaused = true;
         streams.forEach(stream -> stream.config().setAutoRead(false));
     }
 
     @Override
     protected void resumeReading() {
+        isPaused = false;
         streams.forEach(stream -> stream.config().setAutoRead(true));
     }
 
     /** The last handler of a stream's pipeline. */
     private final class StreamHandler extends ChannelInboundHandlerAdapter {
-        private boolean hasPreface;
+        private boolean hasPreface = !isServer;
 
         @Override
         public void channelRead(final ChannelHandlerContext context, final Object message) {
@@ -347,7 +357,7 @@ final class QuicConnection extends LoopConnection {
                     dispatchMessage(inbound, 0, frame.readableBytes());
                 } else {
                     hasPreface = true;
-                    onPreface(frame);
+                    onPreface(context.channel(), frame);
                 }
             } finally {
                 frame.release();

@@ -51,6 +51,9 @@ final class QuicListener implements Listener {
                     connections.remove(channel);
                     node.driver().eventLoop().execute(QuicListener.this::closeSocketIfUnused);
                 });
+                if (isClosed) {
+                    channel.close();
+                }
             }
         };
     }
