@@ -132,7 +132,7 @@ public final class EchoHandler implements ConnectionHandler {
 
     /**
      * Returns the open connection if there is exactly one, or else null. Polling it directly is faster than polling the
-     * node.
+     * node, but delays the next accept. So a connection qualifies only once it has begun a phase.
      */
     public @Nullable Connection onlyConnection() {
         final Connection connection = newestConnection;
@@ -171,7 +171,9 @@ public final class EchoHandler implements ConnectionHandler {
     @Override
     public void onOpen(final Connection connection) {
         openCount.incrementAndGet();
-        newestConnection = connection;
+        if (!isControlEnabled) {
+            newestConnection = connection;
+        }
         openConnections.add(connection);
         connection.attach(new EchoSession(connection));
     }
@@ -441,6 +443,7 @@ public final class EchoHandler implements ConnectionHandler {
             // Ignore a retransmitted BEGIN: resetting the counters would lose the messages received since the original
             // BEGIN.
             if (type == ControlFrameType.BEGIN && !hasBegun) {
+                newestConnection = connection;
                 begin(requestedRunId, requestedPhase, buffer, offset);
             }
             publishCounts();

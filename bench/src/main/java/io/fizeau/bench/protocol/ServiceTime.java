@@ -97,6 +97,19 @@ public final class ServiceTime {
         };
     }
 
+    /** Returns the mean residual service time, E[S^2] / 2E[S], which sets the waiting time of an M/G/1 queue. */
+    public double meanResidualNs() {
+        return switch (distribution) {
+            case NONE, STALL -> 0;
+            case CONSTANT -> timeNs / 2.0;
+            case EXPONENTIAL -> timeNs;
+            case BIMODAL ->
+                ((BIMODAL_ONE_IN - 1.0) * timeNs * timeNs + (double) periodNs * periodNs)
+                        / BIMODAL_ONE_IN
+                        / (2 * meanNs());
+        };
+    }
+
     /** Busy-spins for the service time of a message. */
     void spin(final long sequence) {
         final long nowNs = System.nanoTime();

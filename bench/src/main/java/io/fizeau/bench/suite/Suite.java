@@ -22,6 +22,9 @@ import java.util.Optional;
  */
 public class Suite {
 
+    /** The multiple of {@link #primingTime} that the timeouts of a fork allow for. */
+    public static final int MAX_PRIMING_FACTOR = 6;
+
     private static final int WARM_UP_ROUND_TRIPS = 10;
     private static final int MEASURED_ROUND_TRIPS = 20;
 
@@ -115,6 +118,24 @@ public class Suite {
 
     /** Returns the time that an iteration of a row is expected to need for its metrics, however short JMH's time is. */
     public Duration minIterationTime(final Map<String, String> params) {
+        return Duration.ZERO;
+    }
+
+    /**
+     * Returns the length of an iteration in which a row's queues reach their steady state, and yield a precise mean. The planner
+     * raises a preset's time to it, if it is at most two minutes.
+     *
+     * @implSpec a shorter iteration must report {@link io.fizeau.results.metric.WarmUpMetrics#NEEDED_TIME}, which invalidates the row.
+     */
+    public Duration settlingTime(final Map<String, String> params) {
+        return Duration.ZERO;
+    }
+
+    /**
+     * Returns the typical time of the work by which a fork reaches its steady state before its adaptive warm-up, such as a number of
+     * handshakes.
+     */
+    public Duration primingTime(final ConfiguredTransport transport) {
         return Duration.ZERO;
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterClientTest {
     private static final long MS = 1_000_000;
-    private static final ClusterConfig CONFIG = ClusterConfig.parse("3", "100ms", "off");
+    private static final ClusterConfig CONFIG = ClusterConfig.parse("3", "100ms", "off", "any");
     private static final DirectBuffer COMMAND = new UnsafeBuffer(new byte[8]);
 
     private final List<Long> responses = new ArrayList<>();

@@ -259,11 +259,10 @@ final class ScenarioGrouper {
         if (value.isEmpty()) {
             return rowNames.fullName(row.key());
         }
-        final boolean isSelfExplanatory =
-                comparedParameter(suite).equals(Variant.PARAMETER) || !Character.isDigit(value.charAt(0));
+
         return Document.joinNonEmpty(
                 " ",
-                isSelfExplanatory ? run.transportName(value) : comparedParameter(suite) + '=' + value,
+                ScenarioMember.nameOfValue(run, comparedParameter(suite), value),
                 qualifiers(suite).stream()
                         .map(name -> qualifierText(suite, name, row.key().param(name)))
                         .filter(text -> !text.isEmpty())
@@ -275,7 +274,8 @@ final class ScenarioGrouper {
         if (suite.effectParameters().contains(name)) {
             return value.equals(SuiteDescriptor.NONE) ? "" : name + '=' + value;
         }
-        if (name.equals(LinkParameter.SLOW_START_AFTER_IDLE) && !value.isEmpty()) {
+        if (!value.isEmpty()
+                && (name.equals(LinkParameter.SLOW_START_AFTER_IDLE) || !LinkParameter.TCP_SETTINGS.contains(name))) {
             return name + '=' + value;
         }
         return value.equals(HOST_DEFAULT) ? "" : value;

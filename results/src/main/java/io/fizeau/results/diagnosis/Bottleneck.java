@@ -10,6 +10,10 @@ public enum Bottleneck {
     LOSS("loss", "compare protocols with --suites recovery, or see the packets with --pcap"),
     /** The bytes that may be in flight. */
     WINDOW("window", "see the bytes in flight with --pcap"),
+    /** The commands that the client of a cluster keeps in flight. */
+    CLIENT_WINDOW(
+            "client window",
+            "the rate is the window divided by the latency, not the cluster's capacity: see -p window"),
     /** The work of the sending thread. */
     SENDER("sender", "reduce its work per message"),
     /** The work of the receiving thread. */

@@ -20,6 +20,10 @@ public enum Counter {
     MAX_IN_FLIGHT("client:maxInFlight", "requests"),
     /** The mean latency of such a request while it is the only one; absent unless the load has reached that maximum. */
     UNLOADED_LATENCY("client:unloadedLatency", "ns"),
+    /** The commands that the client of a cluster keeps in flight. */
+    CLIENT_WINDOW("client:window", "commands"),
+    /** The rate with that window, divided by the rate with half of it. */
+    WINDOW_GAIN("client:windowGain", "factor"),
     /** The CPUs that a managed server with such a request may use. */
     SERVER_CPUS("server:cpus", "CPUs"),
     /** The CPU time of the managed process. */

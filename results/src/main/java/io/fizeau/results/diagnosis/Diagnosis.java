@@ -141,6 +141,9 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         if (evidence.tail().isPresent() && evidence.load() != Load.SATURATING) {
             return TailRules.of(evidence, of(new Evidence(evidence.load(), TailLatency.NONE, evidence.counters())));
         }
+        if (evidence.get(Counter.CLIENT_WINDOW) > 0) {
+            return RateRules.clientWindow(evidence);
+        }
         if (Double.isNaN(evidence.get(Counter.CLIENT_BUSY))) {
             return new Diagnosis(Bottleneck.UNKNOWN, "no fork has the CPU time of its threads");
         }

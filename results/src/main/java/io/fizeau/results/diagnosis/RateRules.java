@@ -74,7 +74,18 @@ final class RateRules {
     /** From this share of the time per message, the harness's own work hides the cost of the transport. */
     private static final double HARNESS_SHARE = 0.5;
 
+    /** Twice the window gives twice the rate if it is the only limit, and the same rate if it is none. */
+    private static final double MIN_WINDOW_GAIN = 1.5;
+
     private RateRules() {}
+
+    /** The nodes of a cluster have no counters, so only its client's window can be named. */
+    static Diagnosis clientWindow(final Evidence row) {
+        return new Diagnosis(
+                row.get(Counter.WINDOW_GAIN) >= MIN_WINDOW_GAIN ? Bottleneck.CLIENT_WINDOW : Bottleneck.UNKNOWN,
+                "doubling the commands in flight to " + Math.max(2, Math.round(row.get(Counter.CLIENT_WINDOW)))
+                        + " multiplies the rate by " + row.text(Counter.WINDOW_GAIN));
+    }
 
     static Optional<Diagnosis> linkRate(final Evidence row) {
         final boolean overflows = row.get(QUEUE_DROPS) > row.get(LINK_DROPS);

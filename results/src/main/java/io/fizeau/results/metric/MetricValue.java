@@ -115,7 +115,7 @@ public record MetricValue(
                     case "ns", "ns/op" -> NumberFormats.duration(value);
                     case "ms" -> NumberFormats.duration(value * NS_PER_MS);
                     case "1/s" -> NumberFormats.count(value) + "/s";
-                    case "#" ->
+                    case "#", "RTTs" ->
                         value == Math.rint(value) && value < 100 ? "" + Math.round(value) : NumberFormats.count(value);
                     case "fraction" -> NumberFormats.percent(value);
                     case "B" -> Math.round(value) + " B";

@@ -21,6 +21,9 @@ public final class WarmUpMetrics {
     /** The factor by which a suite's score still improved: during an iteration, or shortly before the warm-up's time limit. */
     public static final String SPEED_UP = "warmup:speedUp";
 
+    /** The seconds that an iteration would have needed for the steady state of its queues; absent if it had them. */
+    public static final String NEEDED_TIME = "warmup:neededTime";
+
     private static final double MAX_JIT_FRACTION = 0.05;
 
     /** Busier compilers have a backlog. The score then moves in steps, and a short measurement may lie between two. */

@@ -14,6 +14,7 @@ import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.RowKey;
+import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
@@ -64,6 +65,11 @@ final class OutcomeTable {
             } else {
                 addColumn(column.heading(), member -> SuiteTable.text(evaluation, member, column));
             }
+        }
+        if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
+            addColumn(
+                    SuiteTable.OVERHEAD,
+                    member -> leadComparison(member).map(SuiteTable::addedTime).orElse(""));
         }
         if (suite.diagnosed()) {
             columns.put(
@@ -259,10 +265,9 @@ final class OutcomeTable {
     }
 
     private String comparedValue(final ScenarioMember member) {
-        return evaluation
-                .run()
-                .transportName(
-                        member.key().param(evaluation.scenario(member.key()).comparedParameter()));
+        final String parameter = evaluation.scenario(member.key()).comparedParameter();
+        return ScenarioMember.nameOfValue(
+                evaluation.run(), parameter, member.key().param(parameter));
     }
 
     String name(final ScenarioMember member) {
@@ -280,7 +285,7 @@ final class OutcomeTable {
     }
 
     private void addColumn(final String heading, final Function<ScenarioMember, String> cell) {
-        if (members.stream().map(cell).anyMatch(text -> !text.equals(NumberFormats.NONE))) {
+        if (members.stream().map(cell).anyMatch(text -> !text.isEmpty() && !text.equals(NumberFormats.NONE))) {
             columns.put(GridColumn.right(heading), cell);
         }
     }

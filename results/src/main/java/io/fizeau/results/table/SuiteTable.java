@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 
 /** The full table of one suite: a heading for each scenario and a line for each row. Not thread-safe. */
 final class SuiteTable {
+    static final String OVERHEAD = "overhead";
+
     private static final double NS_PER_SECOND = 1e9;
 
     private final RunEvaluation evaluation;
@@ -56,7 +58,9 @@ final class SuiteTable {
         }
         columns(evaluation, scenarios, true).forEach(this::addMetrics);
         if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
-            addColumn(GridColumn.right("overhead"), this::addedTime);
+            addColumn(
+                    GridColumn.right(OVERHEAD),
+                    member -> leadComparison(member).map(SuiteTable::addedTime).orElse(""));
         }
         addColumn(
                 GridColumn.right("ratio"),
@@ -209,19 +213,17 @@ final class SuiteTable {
     }
 
     /** Returns the difference from the baseline as time per message, if the lead metric is a time or a rate. */
-    private String addedTime(final ScenarioMember member) {
-        return leadComparison(member)
-                .filter(comparison -> comparison.reportedRatio() > 0)
-                .map(comparison -> {
-                    final double value = comparison.value().value();
-                    final double baseline = comparison.baselineValue().value();
-                    return switch (comparison.metric().unit()) {
-                        case "ns" -> NumberFormats.duration(value - baseline);
-                        case "1/s" -> NumberFormats.duration(NS_PER_SECOND / value - NS_PER_SECOND / baseline);
-                        default -> "";
-                    };
-                })
-                .orElse("");
+    static String addedTime(final MetricComparison comparison) {
+        if (!(comparison.reportedRatio() > 0)) {
+            return "";
+        }
+        final double value = comparison.value().value();
+        final double baseline = comparison.baselineValue().value();
+        return switch (comparison.metric().unit()) {
+            case "ns" -> NumberFormats.duration(value - baseline);
+            case "1/s" -> NumberFormats.duration(NS_PER_SECOND / value - NS_PER_SECOND / baseline);
+            default -> "";
+        };
     }
 
     private Scenario scenario(final ScenarioMember member) {

@@ -52,6 +52,9 @@ public record FindingKind(String name, FindingCategory category) {
     public static final FindingKind DELIVERY_FAULT =
             new FindingKind(ForkFinding.DELIVERY_FAULT, FindingCategory.DELIVERY);
 
+    /** The iterations were too short for the steady state of the row's queues. */
+    public static final FindingKind TOO_SHORT = new FindingKind("TOO_SHORT", FindingCategory.WORKLOAD);
+
     /** The forks ended before the trace. */
     public static final FindingKind TRACE_PARTLY_REPLAYED =
             new FindingKind("TRACE_PARTLY_REPLAYED", FindingCategory.WORKLOAD);

@@ -47,7 +47,8 @@ final class OpenLoopRules {
                         count > Finding.MAX_AFFECTED_FRACTION * forkCount,
                         "saturated",
                         "saturated: the responses did not keep up with the offered rate in {affected} of"
-                                + " {forks:fork}, so the latencies are lower bounds; 'fizeau sweep' finds the limit",
+                                + " {forks:fork}, so the latencies are lower bounds"
+                                + (row.key().params().containsKey("rate") ? "; 'fizeau sweep' finds the limit" : ""),
                         count,
                         forkCount));
     }

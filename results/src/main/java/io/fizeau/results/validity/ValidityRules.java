@@ -52,6 +52,7 @@ final class ValidityRules {
             ValidityRules::checkUnansweredRequests,
             exceptJars(LinkRules::findings),
             exceptJars(OpenLoopRules::findings),
+            exceptJars(ValidityRules::checkSettlingTime),
             HostRules::spinningThreads,
             HostRules::throttling,
             HostRules::cappedBuffers,
@@ -350,6 +351,23 @@ final class ValidityRules {
                         reasons.size(),
                         row.successfulForks().size(),
                         reason));
+    }
+
+    private static Stream<Finding> checkSettlingTime(final Run run, final Row row) {
+        final double seconds = run.hasManifest()
+                ? row.forks().size()
+                        * ForkMetrics.summarize(row, fork -> ForkMetrics.count(fork, WarmUpMetrics.NEEDED_TIME))
+                                .max()
+                : ForkMetrics.summarize(row, fork -> ForkMetrics.secondary(fork, WarmUpMetrics.NEEDED_TIME))
+                        .max();
+        return seconds > 0
+                ? Stream.of(Finding.invalid(
+                        FindingKind.TOO_SHORT,
+                        "too short",
+                        "too short for the steady state of its queues: it needs "
+                                + (run.hasManifest() ? "--duration" : "-r") + " {seconds}s",
+                        Math.round(seconds)))
+                : Stream.empty();
     }
 
     private static Stream<Finding> checkWarmUp(final Run run, final Row row) {

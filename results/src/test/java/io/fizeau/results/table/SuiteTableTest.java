@@ -101,7 +101,10 @@ class SuiteTableTest {
                     Map.of("client:memory.heap", 1_500.0, "client:memory.offHeap", 400.0));
         }
 
-        assertThat(text()).contains("connections=900 tcp-nio 123k/s 1500 B/400 B yes connections=10000 tcp-nio");
+        assertThat(text())
+                .contains(
+                        "connections=900 tcp-nio 123k/s yes connections=10000 tcp-nio",
+                        "Memory per connection client heap client off-heap connections=900 tcp-nio 1500 B 400 B");
     }
 
     private String text() {

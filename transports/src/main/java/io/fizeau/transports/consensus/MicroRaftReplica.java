@@ -7,6 +7,7 @@ import io.microraft.RaftNode;
 import io.microraft.RaftRole;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.report.RaftNodeReport;
 import io.microraft.statemachine.StateMachine;
@@ -55,6 +56,7 @@ final class MicroRaftReplica implements Replica {
     private final long startNs;
 
     private long nowNs;
+    private boolean mayCampaign = true;
     private long leaderBallot = -1;
     private int leaderId = ReplicatedLog.NONE;
 
@@ -156,6 +158,12 @@ final class MicroRaftReplica implements Replica {
         return leaderId;
     }
 
+    /** MicroRaft has no such setting, but no election starts without a successful pre-vote. */
+    @Override
+    public void disableCampaigns() {
+        mayCampaign = false;
+    }
+
     private void onReport(final RaftNodeReport report) {
         leaderBallot = report.getRole() == RaftRole.LEADER ? report.getTerm().getTerm() : -1;
         leaderId = report.getTerm().getLeaderEndpoint() instanceof MicroRaftEndpoint leader
@@ -211,7 +219,9 @@ final class MicroRaftReplica implements Replica {
         /** Sends a message, or drops it on back pressure. MicroRaft retransmits, also the entries that do not fit. */
         @Override
         public void send(final RaftEndpoint target, final RaftMessage message) {
-            node.output().send(((MicroRaftEndpoint) target).nodeId(), sendBuffer, codec.write(message, sendBuffer));
+            if (mayCampaign || !(message instanceof PreVoteRequest)) {
+                node.output().send(((MicroRaftEndpoint) target).nodeId(), sendBuffer, codec.write(message, sendBuffer));
+            }
         }
 
         @Override

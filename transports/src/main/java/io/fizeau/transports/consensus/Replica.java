@@ -36,6 +36,9 @@ public interface Replica {
     /** Returns the ballot in which this node is the leader, or -1 if it is not. */
     long leaderBallot();
 
+    /** Keeps this replica from starting elections, because another is the appointed leader. It still votes. The default does nothing. */
+    default void disableCampaigns() {}
+
     /** Returns the ID of the leader as known to this node, or -1. */
     int leader();
 }

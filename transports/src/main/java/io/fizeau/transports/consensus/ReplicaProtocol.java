@@ -88,14 +88,17 @@ public abstract class ReplicaProtocol implements ClusterProtocol {
         final LogStorage storage = isRestart
                 ? FileStorage.open(file, clusterId, context.selfId(), fsync)
                 : FileStorage.create(file, clusterId, context.selfId(), fsync);
-        return new ReplicaServer(
-                context,
-                storage,
-                isRestart,
-                output -> open(
-                        new ClusterNode(
-                                clusterSettings, context.selfId(), storage, stateMachine, output, System.nanoTime()),
-                        System.nanoTime()));
+        return new ReplicaServer(context, storage, isRestart, output -> {
+            final Replica replica = open(
+                    new ClusterNode(
+                            clusterSettings, context.selfId(), storage, stateMachine, output, System.nanoTime()),
+                    System.nanoTime());
+            final int leaderId = context.config().leaderId();
+            if (leaderId != LeaderChannel.NO_LEADER && leaderId != context.selfId()) {
+                replica.disableCampaigns();
+            }
+            return replica;
+        });
     }
 
     @Override

@@ -75,6 +75,7 @@ public abstract class ReplicatedLog implements Replica {
     private boolean isAckPending;
     private long lastLeaderContactNs;
     private long electionDeadlineNs;
+    private boolean mayCampaign = true;
     private long electionBallot;
     private int voteMask;
 
@@ -198,7 +199,7 @@ public abstract class ReplicatedLog implements Replica {
         outbox.release(storage, outboxSink);
         if (role == ReplicaRole.LEADER) {
             replicator.doWork();
-        } else if (nowNs >= electionDeadlineNs) {
+        } else if (nowNs >= electionDeadlineNs && mayCampaign) {
             startElection();
         } else if (role != ReplicaRole.FOLLOWER) {
             requestMissingVotes();
@@ -217,6 +218,11 @@ public abstract class ReplicatedLog implements Replica {
     }
 
     // Elections
+
+    @Override
+    public final void disableCampaigns() {
+        mayCampaign = false;
+    }
 
     private void resetElectionTimer() {
         randomState = SplitMix64.mix(randomState);

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -127,6 +128,11 @@ public record LinkClient(Path socketPath) {
             throw new TransportException(
                     RecoveryAction.FAIL_BENCHMARK, "cannot start a remote process: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the impairment that the link applies, with its seed. */
+    public Impairment impairment() {
+        return Impairment.parse(Objects.requireNonNull(report().get("impairment")));
     }
 
     /** Returns the notes of {@link Link#report()} in report order. */

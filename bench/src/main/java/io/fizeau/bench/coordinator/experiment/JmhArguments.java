@@ -25,10 +25,12 @@ import org.openjdk.jmh.runner.options.TimeValue;
  *
  * @param options the parsed JMH options.
  * @param warmup the fixed part of the warm-up, unless {@code -w} sets it.
- * @param minTimes the lower limits that follow from a row's link.
+ * @param minTimes the lower limits that follow from a row's link and its queues.
+ * @param priming the {@link Suite#primingTime} of the row.
  * @param isBlock whether a warm client measures a server, in place of a fork.
  */
-public record JmhArguments(Options options, Duration warmup, IterationTimes minTimes, boolean isBlock) {
+public record JmhArguments(
+        Options options, Duration warmup, IterationTimes minTimes, Duration priming, boolean isBlock) {
     /**
      * The supported options, each of which takes one value. Any other option would either change the meaning of a
      * metric or have no effect.
@@ -92,6 +94,7 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
                     new CommandLineOptions(normalized.toArray(new String[0])),
                     warmup.isZero() ? DEFAULT_TIME : warmup,
                     IterationTimes.ZERO,
+                    Duration.ZERO,
                     false);
         } catch (final CommandLineOptionException e) {
             throw TransportException.badRequest(
@@ -101,12 +104,17 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
 
     /** Returns a copy with other lower limits. */
     public JmhArguments withMinTimes(final IterationTimes times) {
-        return new JmhArguments(options, warmup, times, isBlock);
+        return new JmhArguments(options, warmup, times, priming, isBlock);
+    }
+
+    /** Returns a copy with the time of a row's priming, which a fixed warm-up skips. */
+    public JmhArguments withPriming(final Duration time) {
+        return new JmhArguments(options, warmup, minTimes, warmUpLimit().isZero() ? Duration.ZERO : time, isBlock);
     }
 
     /** Returns a copy for blocks, or for forks. */
     public JmhArguments withBlocks(final boolean usesBlocks) {
-        return new JmhArguments(options, warmup, minTimes, usesBlocks);
+        return new JmhArguments(options, warmup, minTimes, priming, usesBlocks);
     }
 
     /** Returns the arguments with only the last value of each option, or throws if an option is not supported. */
@@ -237,6 +245,7 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
         return toDuration(warmupTime(suite))
                 .multipliedBy(warmupIterations(suite))
                 .plus(warmupIterations(suite) > 1 || !warmUpLimit().isZero() ? JIT_WARM_UP_ESTIMATE : Duration.ZERO)
+                .plus(priming)
                 .plus(totalMeasurementTime());
     }
 
@@ -300,7 +309,8 @@ public record JmhArguments(Options options, Duration warmup, IterationTimes minT
     /** Returns the warm-up and the measurement of a suite's fork, as text. */
     public String describe(final Suite suite) {
         final Duration limit = warmUpLimit();
-        return warmupIterations(suite) + " x " + warmupTime(suite) + " warm-up"
+        return (priming.isZero() ? "" : "about " + priming.toSeconds() + " s priming, ") + warmupIterations(suite)
+                + " x " + warmupTime(suite) + " warm-up"
                 + (limit.isZero() ? "" : " plus up to " + limit.toSeconds() + " s adaptive") + ", "
                 + measurementIterations() + " x " + measurementTime() + " measurement";
     }

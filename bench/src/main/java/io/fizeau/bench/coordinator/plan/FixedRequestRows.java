@@ -70,6 +70,7 @@ record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
                 fork.minTimes()
                         .atLeast(new IterationTimes(
                                 Duration.ZERO, benchmark.hasExplicitIterationTime() ? Duration.ZERO : minTime)),
+                Duration.ZERO,
                 true);
     }
 

@@ -29,6 +29,7 @@ import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
@@ -79,6 +80,9 @@ public final class SuitePlanner implements RowCatalog {
     /** A rate that a link emulator on a slow host, and TCP under heavy loss, can sustain. */
     private static final String DEFAULT_RATE_OVER_LINK = "500";
 
+    /** A row that needs a longer iteration is measured that long only on request. */
+    private static final Duration MAX_DEFAULT_SETTLING_TIME = Duration.ofMinutes(2);
+
     private static final double MS_PER_SECOND = 1e3;
 
     private final BenchmarkCatalog catalog;
@@ -127,6 +131,10 @@ public final class SuitePlanner implements RowCatalog {
         rows.forEach(row -> validation.checkParams(row, registry.apply(row)));
 
         final Map<PlannedRow, JmhArguments> jmhByRow = jmhByRow(benchmarks, rows, experiment.get(DURATION));
+        jmhByRow.replaceAll((row, arguments) -> SlicePlan.transport(row, registry)
+                .map(Suites.forPlanning(row.benchmark())::primingTime)
+                .map(arguments::withPriming)
+                .orElse(arguments));
         final Function<PlannedRow, JmhArguments> jmh = row -> Objects.requireNonNull(jmhByRow.get(row));
         final List<List<PlannedRow>> scenarios = TransportRows.scenarios(rows, request.variants());
         final SlicePlan slices = SlicePlan.of(request, scenarios, jmh, registry);
@@ -154,8 +162,31 @@ public final class SuitePlanner implements RowCatalog {
                 workload,
                 slices,
                 jmhByRow,
-                Stream.concat(links.notes().stream(), validation.partialOptionWarnings().stream())
+                Stream.of(links.notes(), validation.partialOptionWarnings(), settlingNotes(rows, jmh))
+                        .flatMap(List::stream)
                         .toList());
+    }
+
+    /** States the longest time that a row needs for its steady state, and whether rows lack theirs. */
+    private static List<String> settlingNotes(
+            final List<PlannedRow> rows, final Function<PlannedRow, JmhArguments> jmh) {
+        long neededSeconds = 0;
+        int shortCount = 0;
+        for (final PlannedRow row : rows) {
+            final Duration time = Suites.forPlanning(row.benchmark()).settlingTime(row.params());
+            final JmhArguments arguments = jmh.apply(row);
+            neededSeconds =
+                    Math.max(neededSeconds, time.toSeconds() * arguments.measurementIterations() * row.rounds());
+            shortCount += arguments.measurementTime().convertTo(TimeUnit.MILLISECONDS) < time.toMillis() ? 1 : 0;
+        }
+        if (shortCount > 0) {
+            return List.of(shortCount + " of " + NumberFormats.pluralize(rows.size(), "row")
+                    + " will get no verdict: the steady state needs --duration " + neededSeconds + "s.");
+        }
+        return neededSeconds == 0
+                ? List.of()
+                : List.of("the steady state of the queues needs up to " + neededSeconds
+                        + " s per row, which the plan includes.");
     }
 
     /**
@@ -272,7 +303,7 @@ public final class SuitePlanner implements RowCatalog {
         return params;
     }
 
-    /** Returns the JMH options of each row. A time that the user has not set is at least what the row's link needs. */
+    /** Returns the JMH options of each row. A time that the user has not set is at least what the row needs. */
     private static Map<PlannedRow, JmhArguments> jmhByRow(
             final List<SelectedBenchmark> benchmarks, final List<PlannedRow> rows, final Duration duration) {
         DURATION.rejectIf(
@@ -286,7 +317,7 @@ public final class SuitePlanner implements RowCatalog {
             final boolean isMeasurementSet = !duration.isZero() || benchmark.hasExplicitIterationTime();
             for (final PlannedRow row : rows) {
                 if (row.benchmark().equals(benchmark.benchmark())) {
-                    final IterationTimes times = benchmark.suite().linkTimes(row.params());
+                    final IterationTimes times = minTimes(benchmark.suite(), row);
                     final JmhArguments ofFork = jmh.withMinTimes(new IterationTimes(
                             isWarmUpSet ? Duration.ZERO : times.warmUp(),
                             isMeasurementSet ? Duration.ZERO : times.measurement()));
@@ -299,6 +330,14 @@ public final class SuitePlanner implements RowCatalog {
             }
         }
         return jmhByRow;
+    }
+
+    private static IterationTimes minTimes(final Suite suite, final PlannedRow row) {
+        final Duration settlingTime = suite.settlingTime(row.params());
+        final IterationTimes times = suite.linkTimes(row.params());
+        return settlingTime.compareTo(MAX_DEFAULT_SETTLING_TIME) > 0
+                ? times
+                : times.atLeast(new IterationTimes(Duration.ZERO, settlingTime));
     }
 
     /**

@@ -11,6 +11,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.Topology;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;
@@ -23,11 +24,12 @@ import java.util.List;
 record SweepRequest(Experiment experiment) {
     private static final List<String> ITERATION_OPTIONS = List.of("-wi", "-w", "-i", "-r");
 
-    /** Returns the selected suite. It must be an open loop that needs no emulated link of its own. */
+    /** Returns the selected suite. It must be an open loop with a rate, which needs no emulated link of its own. */
     String suite() {
         final List<String> suites = experiment.get(SWEEP_SUITES);
-        final List<String> labels = Suites.labels(suite ->
-                suite.descriptor().loop() == LoadModel.OPEN && !suite.linkUse().isRequired());
+        final List<String> labels = Suites.labels(suite -> suite.descriptor().loop() == LoadModel.OPEN
+                && !suite.linkUse().isRequired()
+                && suite.topology() != Topology.SERVER_POOL);
         SWEEP_SUITES.rejectIf(
                 suites.size() > 1 || !labels.containsAll(suites),
                 String.join(",", suites) + " cannot be swept: select one of " + String.join(", ", labels));

@@ -389,6 +389,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private Duration maxOverrun(final PlannedRow row) {
         return OpenLoopParams.maxOverrun(row.params())
                 .plus(IterationExtension.limit(row.params()))
+                .plus(jmhByRow.apply(row).priming().multipliedBy(Suite.MAX_PRIMING_FACTOR))
                 .plus(windowOffsets(row).range());
     }
 

@@ -18,6 +18,7 @@ import java.util.function.ToLongFunction;
  * @param flightTime the latency from acceptance to the response.
  * @param elapsedNs the duration of the phase, from its first message to its last.
  * @param standingQueueFraction the {@link StandingQueue} of the responses, from 0 to 1.
+ * @param longestSilencesNs the two longest waits of a connection for any response, added up.
  */
 public record PhaseReport(
         OpenLoopCounts counts,
@@ -27,7 +28,8 @@ public record PhaseReport(
         LatencyDistribution sendLag,
         LatencyDistribution flightTime,
         long elapsedNs,
-        double standingQueueFraction) {
+        double standingQueueFraction,
+        long longestSilencesNs) {
     /**
      * Creates the report of a finished phase, draining the recorders of the sender and the trackers. No thread may be
      * recording.
@@ -75,6 +77,10 @@ public record PhaseReport(
                 trackers.stream()
                         .mapToDouble(tracker -> tracker.standingQueue.fraction(
                                 sender.accepted() / trackers.size(), sender.lastIntendedNs, sender.transientDelayNs))
+                        .max()
+                        .orElseThrow(),
+                trackers.stream()
+                        .mapToLong(tracker -> tracker.standingQueue.longestSilencesNs())
                         .max()
                         .orElseThrow());
     }

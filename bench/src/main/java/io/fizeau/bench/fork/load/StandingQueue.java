@@ -96,6 +96,20 @@ public final class StandingQueue {
         return fraction(sender.accepted(), sender.lastIntendedNs, sender.transientDelayNs);
     }
 
+    /**
+     * Returns that fraction for a phase in which every message has arrived.
+     *
+     * @param transientDelayNs the queueing delay that random bursts can cause.
+     */
+    public double fractionOfArrived(final long transientDelayNs) {
+        return arrivedCount == 0 ? 0 : fraction(arrivedCount, originNs + lastOffsetNs, transientDelayNs + pauseNs());
+    }
+
+    /** Returns the sum of the two longest times in which messages were due and none arrived. */
+    long longestSilencesNs() {
+        return longestSilenceNs + secondLongestSilenceNs;
+    }
+
     double fraction(final long sentCount, final long lastIntendedNs, final long transientDelayNs) {
         final long spanNs = Math.max(1, lastIntendedNs - originNs);
         final long latencyNs = minFrom((spanNs - spanNs / 4) >>> shift);

@@ -8,6 +8,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
+import io.fizeau.bench.suite.BuiltInSuites;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.Option;
@@ -62,6 +63,13 @@ class DocumentedCommandsTest {
                             docs.filter(file -> file.toString().endsWith(".md")).sorted())
                     .toList();
         }
+    }
+
+    @Test
+    void shouldStateTheAccuracyOfEverySuite() throws IOException {
+        String page = Files.readString(ROOT.resolve("docs/accuracy.md"));
+
+        assertThat(BuiltInSuites.all()).allSatisfy(suite -> assertThat(page).contains('`' + suite.label() + '`'));
     }
 
     @ParameterizedTest

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param position identifies the data within its stream; empty for a control packet of TCP or Aeron.
  * @param payloadBytes the TCP or UDP payload.
  * @param ackRttMs the time since the TCP segment that this packet acknowledges; NaN if it acknowledges none.
+ * @param flow identifies the TCP connection, or the pair of UDP ports.
  */
 record CapturedPacket(
         double timeMs,
@@ -26,7 +27,8 @@ record CapturedPacket(
         String position,
         int payloadBytes,
         boolean isNak,
-        double ackRttMs) {
+        double ackRttMs,
+        String flow) {
     private static final List<String> FIELDS = List.of(
             "frame.time_relative",
             "frame.comment",
@@ -38,7 +40,8 @@ record CapturedPacket(
             "udp.length",
             "udp.payload",
             "aeron.nak.term_offset",
-            "tcp.analysis.ack_rtt");
+            "tcp.analysis.ack_rtt",
+            "udp.stream");
 
     static List<CapturedPacket> read(Path folder) throws Exception {
         try (Stream<Path> captures = Files.list(folder.resolve("pcap"))) {
@@ -79,7 +82,8 @@ record CapturedPacket(
                 position,
                 bytes,
                 !fields[9].isEmpty(),
-                fields[10].isEmpty() ? Double.NaN : 1e3 * Double.parseDouble(fields[10]));
+                fields[10].isEmpty() ? Double.NaN : 1e3 * Double.parseDouble(fields[10]),
+                isTcp ? fields[4] : fields[11]);
     }
 
     boolean isData() {

@@ -100,7 +100,9 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
     /** Returns a metric of the only row, which must be valid or refused. */
     double value(String metric) {
         findings().filter(Finding::invalidates).forEach(finding -> {
-            assertThat(finding.kind()).as(finding.text()).isEqualTo(FindingKind.LINK_EMULATOR_LIMITED);
+            assertThat(finding.kind())
+                    .as(finding.text())
+                    .isIn(FindingKind.LINK_EMULATOR_LIMITED, FindingKind.TOO_SHORT);
             refuse(finding.text());
         });
         return table.path("records")

@@ -204,7 +204,7 @@ class PeersIT extends DifferentialCases {
                 .collect(Collectors.joining(":"));
     }
 
-    private static String netty() throws IOException {
+    static String netty() throws IOException {
         try (Stream<Path> jars = Files.list(Path.of("../transports/plugins/netty/target/plugin"))) {
             return jars.filter(jar -> !jar.getFileName().toString().startsWith("fizeau"))
                     .map(Path::toString)

@@ -1,9 +1,6 @@
 package io.fizeau.studies.balancing;
 
 import io.fizeau.bench.jmh.SecondaryMetric;
-import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Option;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -15,6 +12,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 
 /**
@@ -28,15 +26,9 @@ import org.openjdk.jmh.infra.IterationParams;
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 1)
-@Measurement(iterations = 1, time = 5)
+@Measurement(iterations = 1, time = 10)
 public class BalancingBenchmark extends SimulatedServersParams {
-    private static final Option<Duration> STALE_OPTION = Option.duration(
-            "stale",
-            Duration.ZERO,
-            Duration.ZERO,
-            Duration.ofSeconds(10),
-            "the max age of an outstanding-request count");
-    private static final double SLOWDOWN_FACTOR = 3;
+
     private static final int KILL_TIME_DIVISOR = 2;
 
     /** The policy: random, round-robin, least-outstanding, two-choices, hedged, tied, or a custom one. */
@@ -65,27 +57,25 @@ public class BalancingBenchmark extends SimulatedServersParams {
 
     /** Starts the servers, and connects to each. */
     @Setup(Level.Trial)
-    public void open() {
-        if (!List.of("none", "slow", "dies").contains(fault)) {
-            throw TransportException.badRequest("fault=" + fault + " must be one of none, slow, dies");
-        }
-        open(policy, clients, STALE_OPTION.parse(stale).toNanos(), load, fault.equals("slow") ? SLOWDOWN_FACTOR : 1);
+    public void open(final BenchmarkParams params) {
+        openPool(params);
     }
 
     /** Restarts the schedule. */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams params) {
-        beginPhase();
-        killTimeNs = fault.equals("dies")
+        beginPhase(params);
+        killTimeNs = settings.fault() == ServerFault.DIES
                 ? System.nanoTime() + params.getTime().convertTo(TimeUnit.NANOSECONDS) / KILL_TIME_DIVISOR
                 : Long.MAX_VALUE;
     }
 
     /** Waits for outstanding responses and publishes the metrics. */
     @TearDown(Level.Iteration)
-    public void endIteration() {
+    public void endIteration(final IterationParams params) {
         final BalancingResult result = loop.finish();
         publishMetrics(
+                params,
                 result,
                 List.of(
                         SecondaryMetric.mean(

@@ -127,6 +127,11 @@ public final class BalancingPolicies {
         public LeastOutstandingPolicy() {
             super("least-outstanding", seed -> new RandomSelector(seed) {
                 @Override
+                public boolean avoidsBusyServers() {
+                    return true;
+                }
+
+                @Override
                 public int select(final ServerView servers) {
                     final int count = servers.count();
                     int server = randomServer(servers);
@@ -172,6 +177,11 @@ public final class BalancingPolicies {
             final int[] candidates = new int[settings.get(SAMPLE_SIZE_OPTION)];
             return new RandomSelector(seed) {
                 @Override
+                public boolean avoidsBusyServers() {
+                    return true;
+                }
+
+                @Override
                 public int select(final ServerView servers) {
                     int bestServer = -1;
                     final int sampleSize = Math.min(candidates.length, countUp(servers));
@@ -208,7 +218,7 @@ public final class BalancingPolicies {
 
     /**
      * The {@code hedged} policy: selects a random server, and sends a duplicate to a second server if the response is
-     * late.
+     * late. The first response cancels the other copy, unless its service has begun.
      */
     public static final class HedgedPolicy implements BalancingPolicy {
         private static final String ADAPTIVE_DELAY = "p95";
@@ -306,6 +316,11 @@ public final class BalancingPolicies {
         /** Creates the policy; called by the service loader. */
         public TiedPolicy() {
             super("tied", seed -> new RandomSelector(seed) {
+                @Override
+                public boolean avoidsBusyServers() {
+                    return true;
+                }
+
                 @Override
                 public long duplicateDelayNs() {
                     return 0;

@@ -6,11 +6,13 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
 import io.fizeau.bench.suite.Topology;
 import io.fizeau.results.suite.Aggregation;
+import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteChart;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -27,6 +29,7 @@ public final class BalancingSuites implements SuiteProvider {
 
     private static final SuiteDescriptor BALANCING = SuiteDescriptor.builder(
                     "balancing", "BalancingBenchmark", "Balancing")
+            .loop(LoadModel.OPEN)
             .compares("policy")
             .scenario("load")
             .primary(MEAN_RESPONSE_TIME, Metrics.P99)
@@ -49,16 +52,19 @@ public final class BalancingSuites implements SuiteProvider {
             .build();
 
     private static final SuiteDescriptor CACHING = SuiteDescriptor.builder("caching", "CachingBenchmark", "Caching")
+            .loop(LoadModel.OPEN)
             .compares("cache", "expiry")
             .primary(MEAN_RESPONSE_TIME, Metrics.P99)
             .table(
-                    "Caching: a row names the cache size in percent of the keys, and the expiry; stale: hits whose value had"
+                    "Caching: a row names the cache size in percent of the keys, and the expiry; stale hits: those whose value had"
                             + " changed; load: the fraction that reaches the servers.",
                     SuiteColumn.of("mean", MEAN_RESPONSE_TIME),
                     SuiteColumn.of(Metrics.P50),
                     SuiteColumn.of(Metrics.P99),
-                    SuiteColumn.of("hits", Metrics.fraction("caching:hits")),
-                    SuiteColumn.of("stale", Metrics.fraction("caching:stale")),
+                    SuiteColumn.of("hit ratio", Metrics.fraction("caching:hits"))
+                            .inAbridgedTable(),
+                    SuiteColumn.of("stale hits", Metrics.fraction("caching:stale"))
+                            .inAbridgedTable(),
                     SuiteColumn.of("load", Metrics.fraction("caching:load")))
             .build();
 
@@ -88,7 +94,15 @@ public final class BalancingSuites implements SuiteProvider {
         @Override
         public void validate(final RowRequest row) {
             super.validate(row);
-            SimulatedServersParams.validate(row.params());
+            LoadBalancingSettings.of(row.params(), 0);
+            if (descriptor().equals(CACHING)) {
+                CacheSettings.of(row.params());
+            }
+        }
+
+        @Override
+        public Duration settlingTime(final Map<String, String> params) {
+            return QueueTimes.of(LoadBalancingSettings.of(params, 0)).iteration();
         }
     }
 }

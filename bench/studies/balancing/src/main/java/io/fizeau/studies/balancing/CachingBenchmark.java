@@ -1,8 +1,6 @@
 package io.fizeau.studies.balancing;
 
 import io.fizeau.bench.jmh.SecondaryMetric;
-import io.fizeau.core.settings.Option;
-import java.time.Duration;
 import java.util.List;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
@@ -13,6 +11,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
 
 /**
  * Measures the effect of a client-side cache on latency and server load.
@@ -24,17 +24,12 @@ import org.openjdk.jmh.annotations.Warmup;
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 2)
-@Measurement(iterations = 1, time = 5)
+@Measurement(iterations = 1, time = 10)
 public class CachingBenchmark extends SimulatedServersParams {
-    private static final int PERCENT = 100;
-    private static final Option<Duration> EXPIRY_OPTION =
-            Option.duration("expiry", Duration.ZERO, Duration.ZERO, Duration.ofDays(1), "the TTL of an entry");
-    private static final Option<Duration> CHANGE_OPTION =
-            Option.duration("change", Duration.ZERO, Duration.ZERO, Duration.ofDays(1), "how often a value changes");
 
     /** The cache capacity, as a percentage of the keys. */
-    @Param({"0", "1", "10"})
-    public int cache;
+    @Param({"0%", "1%", "10%"})
+    public String cache;
 
     /** The number of keys. */
     @Param("5000")
@@ -58,33 +53,29 @@ public class CachingBenchmark extends SimulatedServersParams {
 
     private ClientCache clientCache;
 
-    /** Starts the servers, and connects to each. */
+    /** Brings the cache to its steady state, starts the servers, and connects to each. */
     @Setup(Level.Trial)
-    public void open() {
-        clientCache = new ClientCache(
-                keys,
-                zipf,
-                (int) ((long) keys * cache / PERCENT),
-                EXPIRY_OPTION.parse(expiry),
-                CHANGE_OPTION.parse(change),
-                System.nanoTime());
-        open("random", 1, 0, load, 1);
+    public void open(final BenchmarkParams params) {
+        clientCache = new ClientCache(CacheSettings.of(paramValues(params)), System.nanoTime());
+        clientCache.prime(LoadBalancingSettings.of(paramValues(params), 0).ratePerSecond());
+        openPool(params);
         loop.setCache(clientCache);
     }
 
     /** Restarts the schedule without clearing the cache. */
     @Setup(Level.Iteration)
-    public void beginIteration() {
-        beginPhase();
+    public void beginIteration(final IterationParams params) {
+        beginPhase(params);
         clientCache.drainRatios();
     }
 
     /** Waits for outstanding responses and publishes the metrics. */
     @TearDown(Level.Iteration)
-    public void endIteration() {
+    public void endIteration(final IterationParams params) {
         final BalancingResult result = loop.finish();
         final CacheRatios ratios = clientCache.drainRatios();
         publishMetrics(
+                params,
                 result,
                 List.of(
                         SecondaryMetric.mean("caching:hits", ratios.hitRatio(), "fraction"),

@@ -1,7 +1,7 @@
 package io.fizeau.studies.balancing;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
-import io.fizeau.core.error.TransportException;
+import io.fizeau.bench.fork.load.StandingQueue;
 import java.util.Arrays;
 import java.util.List;
 
@@ -37,7 +37,9 @@ final class LoadBalancer {
     private final int[][] outstanding; // indexed by client and server
     private final int[][] observedOutstanding; // the clients' possibly stale view of the outstanding counts
     private final ClientView view = new ClientView();
+    private final StandingQueue[] standingQueues; // by server, because the others would hide one that is overloaded
     private long lastRefreshNs;
+    private long firstRecordedNs = Long.MIN_VALUE;
 
     // Indexed by request. Each of a request's two attempts has its own server.
     private final long[] intendedTimesNs = new long[MAX_OUTSTANDING];
@@ -52,6 +54,7 @@ final class LoadBalancer {
     private long nextDuplicateCandidate;
 
     private final long[] busyUntilNs; // the queue model of each server
+    private final long[] requestsByServer;
     private double expectedSumNs;
     private boolean isPredictionValid = true;
     private long requestCount;
@@ -78,8 +81,30 @@ final class LoadBalancer {
         this.isUp = new boolean[serverCount];
         this.outstanding = new int[selectors.size()][serverCount];
         this.observedOutstanding = maxStalenessNs == 0 ? outstanding : new int[selectors.size()][serverCount];
+        this.requestsByServer = new long[serverCount];
         this.busyUntilNs = new long[serverCount];
+        this.standingQueues = new StandingQueue[serverCount];
+        Arrays.setAll(standingQueues, server -> new StandingQueue());
         Arrays.fill(isUp, true);
+    }
+
+    /** Excludes the requests with an earlier intended send time from the latencies, and from the counts of requests and duplicates. */
+    void recordFrom(final long intendedNs) {
+        firstRecordedNs = intendedNs;
+    }
+
+    /** Returns whether a request has been outstanding for so long that no further one can be sent. */
+    boolean isFull() {
+        final int slot = (int) nextRequestId & MASK;
+        return assignedServers[0][slot] != UNASSIGNED || assignedServers[1][slot] != UNASSIGNED;
+    }
+
+    private void record(final long intendedNs, final long expectedNs, final long nowNs) {
+        if (intendedNs >= firstRecordedNs) {
+            requestCount++;
+            latencies.recordConcurrent(intendedNs, nowNs);
+            expectedSumNs += (double) expectedNs - intendedNs;
+        }
     }
 
     private static int[] newUnassignedSlots() {
@@ -89,13 +114,12 @@ final class LoadBalancer {
     }
 
     /**
-     * Sends a request.
+     * Sends a request. The balancer must not be {@linkplain #isFull full}.
      *
      * @param intendedNs the intended send time.
      * @param serviceNs the service time of the original.
      * @param duplicateServiceNs the service time of a duplicate.
      * @return the zero-based request number, or {@link #NO_SERVER} if the request is lost.
-     * @throws TransportException if the servers cannot keep up.
      */
     long sendRequest(
             final int client,
@@ -104,10 +128,6 @@ final class LoadBalancer {
             final long duplicateServiceNs,
             final long nowNs) {
         final int slot = (int) nextRequestId & MASK;
-        if (assignedServers[0][slot] != UNASSIGNED || assignedServers[1][slot] != UNASSIGNED) {
-            throw TransportException.badRequest(
-                    MAX_OUTSTANDING + " requests are outstanding, so the servers cannot keep up: choose a lower load");
-        }
         intendedTimesNs[slot] = intendedNs;
         serviceTimesNs[0][slot] = serviceNs;
         serviceTimesNs[1][slot] = duplicateServiceNs;
@@ -115,7 +135,6 @@ final class LoadBalancer {
         isCompleted[slot] = false;
         expectedCompletionTimesNs[slot] = Long.MAX_VALUE;
         nextRequestId++;
-        requestCount++;
         refreshObservedCounts(nowNs);
         sentNs[slot] = nowNs;
         final long delayNs = selectors.get(client).duplicateDelayNs();
@@ -131,9 +150,7 @@ final class LoadBalancer {
 
     /** Records a request that the client served from its cache. */
     void recordCacheHit(final long intendedNs, final long nowNs) {
-        requestCount++;
-        latencies.recordConcurrent(intendedNs, nowNs);
-        expectedSumNs += (double) nowNs - intendedNs;
+        record(intendedNs, nowNs, nowNs);
     }
 
     /** Sends the duplicates whose delay has expired. */
@@ -146,7 +163,7 @@ final class LoadBalancer {
                 }
                 if (selectors.get(clientIndices[slot]).tryAcquireDuplicate()
                         && send(nextDuplicateCandidate, 1, nowNs)) {
-                    duplicateCount++;
+                    duplicateCount += intendedTimesNs[slot] >= firstRecordedNs ? 1 : 0;
                 }
             }
         }
@@ -164,6 +181,7 @@ final class LoadBalancer {
         outstanding[clientIndices[slot]][server]++;
         final long serviceNs = serviceTimesNs[attempt][slot];
         workNs += serviceNs;
+        requestsByServer[server] += 1 - attempt;
         busyUntilNs[server] = Math.max(busyUntilNs[server], nowNs) + serviceNs;
         expectedCompletionTimesNs[slot] = Math.min(expectedCompletionTimesNs[slot], busyUntilNs[server]);
         dispatcher.send(server, 2 * requestId + attempt, selector.isTied(), serviceNs);
@@ -179,8 +197,8 @@ final class LoadBalancer {
         }
     }
 
-    /** Handles the start of a tied request: cancels the other attempt, or prevents it from being sent. */
-    void onStarted(final long attemptId) {
+    /** Cancels the other attempt of a request, or prevents it from being sent. A tied request does that when it starts. */
+    void cancelOther(final long attemptId) {
         final int slot = (int) (attemptId >> 1) & MASK;
         final int otherServer = assignedServers[1 - (int) (attemptId & 1)][slot];
         if (otherServer != UNASSIGNED) {
@@ -201,14 +219,19 @@ final class LoadBalancer {
     /** Handles a server's response to an attempt. */
     void onResponse(final long attemptId, final long nowNs) {
         final int slot = (int) (attemptId >> 1) & MASK;
+        final int server = assignedServers[(int) (attemptId & 1)][slot];
         if (!release(attemptId)) {
             return; // the response is from a server that was marked down
         }
         if (!isCompleted[slot]) {
             isCompleted[slot] = true;
-            latencies.recordConcurrent(intendedTimesNs[slot], nowNs);
-            expectedSumNs += (double) expectedCompletionTimesNs[slot] - intendedTimesNs[slot];
-            selectors.get(clientIndices[slot]).onResponse(nowNs - sentNs[slot]);
+            record(intendedTimesNs[slot], expectedCompletionTimesNs[slot], nowNs);
+            standingQueues[server].record(intendedTimesNs[slot], nowNs);
+            final ServerSelector selector = selectors.get(clientIndices[slot]);
+            selector.onResponse(nowNs - sentNs[slot]);
+            if (!selector.isTied()) {
+                cancelOther(attemptId);
+            }
             dispatcher.onCompleted(attemptId >> 1);
         }
     }
@@ -256,11 +279,29 @@ final class LoadBalancer {
         return Arrays.stream(outstanding).flatMapToInt(Arrays::stream).anyMatch(count -> count > 0);
     }
 
-    /** Returns the outcomes and latencies of the requests since the previous call. */
-    BalancingResult drainResults() {
+    /**
+     * Returns the outcomes and latencies of the requests since the previous call.
+     *
+     * @param transientDelayNs the queueing delay that is no sign of an overload.
+     */
+    BalancingResult drainResults(final long transientDelayNs) {
+        double standingFraction = 0;
+        for (final StandingQueue queue : standingQueues) {
+            standingFraction = Math.max(standingFraction, queue.fractionOfArrived(transientDelayNs));
+            queue.reset();
+        }
         final double expectedNs = isPredictionValid ? expectedSumNs / requestCount : Double.NaN;
         final BalancingResult result = new BalancingResult(
-                latencies.drain(), requestCount, duplicateCount, reroutedCount, lostCount, workNs, expectedNs);
+                latencies.drain(),
+                requestCount,
+                duplicateCount,
+                reroutedCount,
+                lostCount,
+                workNs,
+                expectedNs,
+                standingFraction,
+                Arrays.stream(requestsByServer).boxed().toList());
+        Arrays.fill(requestsByServer, 0);
         isPredictionValid = true;
         requestCount = 0;
         duplicateCount = 0;

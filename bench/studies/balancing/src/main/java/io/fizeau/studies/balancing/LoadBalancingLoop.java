@@ -1,5 +1,7 @@
 package io.fizeau.studies.balancing;
 
+import io.fizeau.bench.common.latency.LatencyDistribution;
+import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.SendSchedule;
 import io.fizeau.bench.protocol.DeliveryCounts;
@@ -19,11 +21,14 @@ import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkImpact;
 import io.fizeau.transports.link.LinkClient;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
@@ -35,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link LoadBalancer} routes the requests, and {@link SimulatedServers} respond.
  */
-public final class LoadBalancingLoop implements AutoCloseable {
+final class LoadBalancingLoop implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_UNFLUSHED_REQUESTS = 16;
     private static final String NAME = "balancing";
@@ -50,7 +55,10 @@ public final class LoadBalancingLoop implements AutoCloseable {
     private final SendSchedule schedule;
     private final Guarantees guarantees;
     private final ResponseHandler[] handlers;
-    private Consumer<String> deliveryFaultListener = description -> {};
+    private final long transientDelayNs;
+    private final LatencyRecorder clientLag = LatencyRecorder.withoutEpisodes();
+    private Consumer<ForkFinding> findingListener = finding -> {};
+    private long previousOffsetNs;
     private int phase;
     private long startNs;
     private long sequence;
@@ -66,29 +74,21 @@ public final class LoadBalancingLoop implements AutoCloseable {
      * @param errorHandler receives errors from client and servers.
      * @throws TransportException if the transport or the settings are unsuitable.
      */
-    public LoadBalancingLoop(
+    LoadBalancingLoop(
             final ConfiguredTransport transport,
             final LoadBalancingSettings settings,
             final ThreadFactory threadFactory,
             final ErrorHandler errorHandler) {
         NodePoller.requireSupported(transport);
-        final int serverCount = settings.slowdowns().size();
+        final int serverCount = settings.serverCount();
         this.settings = settings;
+        this.transientDelayNs = QueueTimes.of(settings).transientDelayNs();
         this.guarantees = transport.guarantees();
         this.handlers = new ResponseHandler[serverCount];
         this.channels = new ServerChannels(serverCount, settings.messageBytes());
         this.balancer = new LoadBalancer(
-                BalancingPolicies.newSelectors(settings.policy(), settings.clientCount(), settings.seed()),
-                serverCount,
-                settings.maxStalenessNs(),
-                new ChannelDispatcher());
-        this.schedule = Arrivals.parse(
-                        "poisson",
-                        settings.load()
-                                * serverCount
-                                * 1e9
-                                / settings.serviceTime().meanNs(),
-                        settings.seed())
+                settings.newSelectors(), serverCount, settings.maxStalenessNs(), new ChannelDispatcher());
+        this.schedule = Arrivals.parse("poisson", settings.ratePerSecond(), settings.seed())
                 .newSchedule();
         final Optional<LinkClient> linkClient = LinkClient.currentMultiHost();
         this.servers = linkClient.isPresent()
@@ -128,18 +128,22 @@ public final class LoadBalancingLoop implements AutoCloseable {
     }
 
     /** Sets the cache that subsequent requests look up first. */
-    public void setCache(final ClientCache newCache) {
+    void setCache(final ClientCache newCache) {
         cache = newCache;
     }
 
-    /** Sets the listener that gets the description of a delivery fault before {@link #finish()} fails. */
-    void setDeliveryFaultListener(final Consumer<String> listener) {
-        deliveryFaultListener = listener;
+    /** Sets the listener that gets a delivery fault or an overload, before the loop fails for it. */
+    void setFindingListener(final Consumer<ForkFinding> listener) {
+        findingListener = listener;
     }
 
-    /** Restarts the schedule and reconnects to killed servers. */
-    public void begin() {
-        for (int i = 0; i < settings.slowdowns().size(); i++) {
+    /**
+     * Restarts the schedule and reconnects to killed servers.
+     *
+     * @param leadInNs the time in which requests only fill the queues, and are not recorded.
+     */
+    void begin(final long leadInNs) {
+        for (int i = 0; i < settings.serverCount(); i++) {
             if (channels.connection(i).state() == ConnectionState.CLOSED) {
                 connect(i);
                 synchronized (this) {
@@ -147,35 +151,47 @@ public final class LoadBalancingLoop implements AutoCloseable {
                 }
             }
         }
+        clientLag.reset();
+        previousOffsetNs = 0;
         schedule.restart(phase++);
         startNs = System.nanoTime();
+        synchronized (this) {
+            balancer.recordFrom(startNs + leadInNs);
+        }
     }
 
     /** Sends the next request at its intended send time and returns its sequence number. */
-    public long sendNext() {
-        final long intendedNs = startNs + schedule.nextOffsetNs();
+    long sendNext() {
+        final long offsetNs = schedule.nextOffsetNs();
+        final long intervalNs = offsetNs - previousOffsetNs;
+        previousOffsetNs = offsetNs;
+        final long intendedNs = startNs + offsetNs;
         long nowNs = System.nanoTime();
         while (nowNs < intendedNs) {
             doWork(nowNs);
             nowNs = System.nanoTime();
         }
+        clientLag.record(nowNs - intendedNs);
         final long random = SplitMix64.mix(settings.seed() + ++sequence);
         final int key = cache == null ? 0 : cache.nextKey();
         synchronized (this) {
-            if (cache != null && cache.lookUp(key, nowNs)) {
+            if (cache != null && cache.lookUp(key, intervalNs)) {
                 balancer.recordCacheHit(intendedNs, System.nanoTime());
                 return sequence;
+            }
+            if (balancer.isFull()) {
+                throw saturated("the backlog exceeds what the client can track");
             }
             final long requestId = balancer.sendRequest(
                     (int) Math.floorMod(random, (long) settings.clientCount()),
                     intendedNs,
-                    settings.serviceTime().serviceTimeNs(2 * sequence),
-                    settings.serviceTime().serviceTimeNs(2 * sequence + 1),
+                    settings.serviceTime().serviceTimeNs(random),
+                    settings.serviceTime().serviceTimeNs(random + 1),
                     nowNs);
             if (requestId == LoadBalancer.NO_SERVER) {
                 throw new TransportException(
                         RecoveryAction.FAIL_BENCHMARK,
-                        "no server is left: all " + settings.slowdowns().size() + " have closed their connections");
+                        "no server is left: all " + settings.serverCount() + " have closed their connections");
             }
             if (cache != null) {
                 cache.onRequest(requestId, key);
@@ -198,7 +214,7 @@ public final class LoadBalancingLoop implements AutoCloseable {
     }
 
     /** Kills a server. The client detects this when its connection closes. */
-    public void kill(final int server) {
+    void kill(final int server) {
         servers.kill(server);
     }
 
@@ -208,28 +224,36 @@ public final class LoadBalancingLoop implements AutoCloseable {
      * @return the results since the previous call.
      * @throws TransportException if responses do not arrive before the timeout, or the transport has violated a guarantee.
      */
-    public BalancingResult finish() {
+    BalancingResult finish() {
         final long drainStartNs = System.nanoTime();
         while (hasOutstandingRequests()) {
             final long nowNs = System.nanoTime();
             doWork(nowNs);
-            if (nowNs - drainStartNs > TIMEOUT.toNanos()) {
+            if (nowNs - drainStartNs > TIMEOUT.toNanos() + transientDelayNs) {
                 checkDelivery();
-                throw new TransportException(
-                        RecoveryAction.FAIL_BENCHMARK,
-                        "requests are still outstanding " + TIMEOUT.toSeconds() + " s after the last was sent: "
-                                + settings.policy() + " overloads a server");
+                throw saturated("requests are still outstanding " + TimeUnit.NANOSECONDS.toSeconds(nowNs - drainStartNs)
+                        + " s after the last was sent");
             }
         }
         scheduleLagNs = servers.scheduleLagNs();
-        final double capacityNs =
-                (double) (System.nanoTime() - startNs) * settings.slowdowns().size();
+        final double capacityNs = (double) (System.nanoTime() - startNs) * settings.serverCount();
         checkDelivery();
         synchronized (this) {
-            final BalancingResult result = balancer.drainResults();
+            final BalancingResult result = balancer.drainResults(transientDelayNs);
             utilization = result.workNs() / capacityNs;
             return result;
         }
+    }
+
+    private TransportException saturated(final String evidence) {
+        final String text = evidence + ": " + settings.policy() + " overloads a server, so choose a lower load";
+        findingListener.accept(new ForkFinding(ForkFinding.SATURATED, ForkImpact.DISTORTION, "saturated", text));
+        return new TransportException(RecoveryAction.FAIL_BENCHMARK, text);
+    }
+
+    /** Returns the client's schedule lag in the last phase. */
+    LatencyDistribution drainClientLag() {
+        return clientLag.drain();
     }
 
     /** Checks both directions of each open connection. Sequence numbers are per connection, so a hedged request is no duplicate. */
@@ -241,7 +265,7 @@ public final class LoadBalancingLoop implements AutoCloseable {
                 counts = handler.queryDelivery();
             }
             counts.violation(guarantees).ifPresent(violation -> {
-                deliveryFaultListener.accept(violation);
+                findingListener.accept(ForkFinding.deliveryFault(violation));
                 throw new TransportException(RecoveryAction.FAIL_BENCHMARK, violation);
             });
         }
@@ -252,17 +276,17 @@ public final class LoadBalancingLoop implements AutoCloseable {
     }
 
     /** Returns the server utilization, including duplicates, in the phase that the last {@link #finish()} ended. */
-    public double utilization() {
+    double utilization() {
         return utilization;
     }
 
     /** Returns the p99 schedule lag of the servers' responses in the phase that the last {@link #finish()} ended. */
-    public double scheduleLagNs() {
+    double scheduleLagNs() {
         return scheduleLagNs;
     }
 
     /** Returns the metadata of the servers' JVM and transport. Blocks if they run on another host. */
-    public Map<String, String> serverNotes() {
+    Map<String, String> serverNotes() {
         return servers.notes();
     }
 
@@ -289,7 +313,7 @@ public final class LoadBalancingLoop implements AutoCloseable {
         @Override
         public void onCompleted(final long requestId) {
             if (cache != null) {
-                cache.put(requestId, System.nanoTime());
+                cache.onResponse(requestId);
             }
         }
     }
@@ -335,7 +359,7 @@ public final class LoadBalancingLoop implements AutoCloseable {
                                 ServerChannels.report(buffer, offset).plus(sequences.counts(sequences.nextSequence()));
                     case ServerChannels.RESPONSE -> balancer.onResponse(attemptId, System.nanoTime());
 
-                    case ServerChannels.STARTED -> balancer.onStarted(attemptId);
+                    case ServerChannels.STARTED -> balancer.cancelOther(attemptId);
                     case ServerChannels.CANCELLED -> balancer.onCancelled(attemptId);
                     default -> throw new IllegalStateException("unexpected message type from a server");
                 }

@@ -25,6 +25,11 @@ public interface ServerSelector {
         return true;
     }
 
+    /** Returns whether a slow server gets less work, so that it is not overloaded before the others. Such a policy settles sooner. */
+    default boolean avoidsBusyServers() {
+        return false;
+    }
+
     /** Returns whether the first server to start a request cancels the other attempt. */
     default boolean isTied() {
         return false;

@@ -8,24 +8,25 @@ import io.fizeau.bench.fork.fixture.AdaptiveWarmUp;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.protocol.ForkReport;
-import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.bench.suite.PinnedBenchmark;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.SendMode;
-import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
 
 /**
  * The parameters of suites with simulated servers. Such a server delays each request by its service time without using
@@ -49,92 +50,66 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
     @Param("32")
     public int messageBytes;
 
+    LoadBalancingSettings settings;
     LoadBalancingLoop loop;
     private CpuSet allowedCpus;
     private int iterationCount;
     private List<SecondaryMetric> warmUpMetrics = List.of();
 
-    /**
-     * Validates a row's simulated-server parameters, if it has any, before the run starts.
-     *
-     * @throws TransportException if the server count, policy, load or service time is invalid.
-     */
-    public static void validate(final Map<String, String> params) {
-        if (!params.containsKey("servers") || !params.containsKey("load")) {
-            return;
-        }
-        try {
-            new LoadBalancingSettings(
-                    params.getOrDefault("policy", "random"),
-                    Collections.nCopies(Integer.parseInt(params.get("servers")), 1.0),
-                    1,
-                    0,
-                    ServiceTime.parse(params.getOrDefault("service", "none")),
-                    Double.parseDouble(params.get("load")),
-                    Integer.parseInt(params.get("messageBytes")),
-                    0);
-        } catch (final NumberFormatException e) {
-            throw TransportException.badRequest(
-                    "servers=" + params.get("servers") + " and load=" + params.get("load") + " must be numbers", e);
-        }
-    }
-
     /** Starts the servers, and connects to each. */
-    final void open(
-            final String policy,
-            final int clientCount,
-            final long maxStalenessNs,
-            final double load,
-            final double firstServerSlowdown) {
+    final void openPool(final BenchmarkParams params) {
+        settings = LoadBalancingSettings.of(paramValues(params), System.nanoTime());
         allowedCpus = CpuAffinity.allowed();
         final CpuPlacement placement = CpuPlacement.choose(clientCpu, serverCpu, allowedCpus);
         final CpuSet servingCpus = CpuSet.of(placement.server(), allowedCpus);
-        final List<Double> slowdowns = new ArrayList<>(Collections.nCopies(servers, 1.0));
-        slowdowns.set(0, firstServerSlowdown);
         loop = new LoadBalancingLoop(
                 Transports.installed()
                         .resolve(TransportSpec.parse(transport)
                                 .with(
                                         CommonOptions.SENDS.name(),
                                         SendMode.BATCHED.name().toLowerCase(Locale.ROOT))),
-                new LoadBalancingSettings(
-                        policy,
-                        slowdowns,
-                        clientCount,
-                        maxStalenessNs,
-                        ServiceTime.parse(service),
-                        load,
-                        messageBytes,
-                        System.nanoTime()),
+                settings,
                 new PinnedThreads("balancing", servingCpus),
                 error -> System.err.println(TransportException.messageOf(error)));
         final ForkReport report = new ForkReport();
         report.putAll(loop.serverNotes());
         report.put("clientWaits", loop.idleMode().name().toLowerCase(Locale.ROOT));
         report.write();
-        loop.setDeliveryFaultListener(description -> report.add(ForkFinding.deliveryFault(description)));
+        loop.setFindingListener(report::add);
         placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));
     }
 
     /** Starts an iteration's phase. The adaptive warm-up runs before the second iteration. */
-    final void beginPhase() {
+    final void beginPhase(final IterationParams iteration) {
         if (iterationCount++ == 1) {
-            warmUpMetrics = AdaptiveWarmUp.runInProcess(loop::begin, loop::sendNext, loop::finish);
+            warmUpMetrics = AdaptiveWarmUp.runInProcess(() -> loop.begin(0), loop::sendNext, loop::finish);
         }
-        loop.begin();
+        loop.begin((long) (QueueTimes.LEAD_IN_FRACTION * iteration.getTime().convertTo(TimeUnit.NANOSECONDS)));
     }
 
     /** Publishes the metrics of the result, followed by the extra metrics. */
-    final void publishMetrics(final BalancingResult result, final List<SecondaryMetric> extraMetrics) {
+    final void publishMetrics(
+            final IterationParams iteration, final BalancingResult result, final List<SecondaryMetric> extraMetrics) {
+        final long neededSeconds =
+                QueueTimes.of(settings, result.requestsByServer()).iteration().toSeconds();
         final List<SecondaryMetric> metrics = new ArrayList<>(List.of(
                 SecondaryMetric.mean(
                         BalancingSuites.MEAN_RESPONSE_TIME, result.latencies().meanNs()),
-                SecondaryMetric.mean("balancing:expected", result.expectedNs(), "ns"),
-                SecondaryMetric.mean("balancing:load", loop.utilization(), "fraction"),
+                SecondaryMetric.mean(Metrics.STANDING_QUEUE, result.standingQueueFraction()),
                 SecondaryMetric.mean("balancing:scheduleLag", loop.scheduleLagNs(), "ns")));
+        if (settings.fault() == ServerFault.NONE) { // both assume equal servers
+            metrics.add(SecondaryMetric.mean("balancing:expected", result.expectedNs(), "ns"));
+            metrics.add(SecondaryMetric.mean("balancing:load", loop.utilization(), "fraction"));
+        }
+        if (iteration.getTime().convertTo(TimeUnit.SECONDS) < neededSeconds) {
+            metrics.add(SecondaryMetric.mean(WarmUpMetrics.NEEDED_TIME, (double) neededSeconds, "s"));
+        }
         metrics.addAll(extraMetrics);
         metrics.addAll(warmUpMetrics);
-        IterationMetrics.ofClosedLoop(result.latencies(), metrics).publish();
+        IterationMetrics.ofCostMetrics(metrics)
+                .with(IterationMetrics.RESPONSE, result.latencies())
+                .with(IterationMetrics.SCHEDULE_LAG, loop.drainClientLag())
+                .publish();
     }
 
     /** Closes the clients and servers, and restores the CPU affinity. */

@@ -4,7 +4,6 @@ import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.IncompressibleLoadContract;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.registry.ConfiguredTransport;
-import java.util.List;
 
 class BalancingPayloadTest extends IncompressibleLoadContract {
 
@@ -12,7 +11,8 @@ class BalancingPayloadTest extends IncompressibleLoadContract {
     protected void send(ConfiguredTransport transport, ClientContext context, int messages) {
         final LoadBalancingSettings settings = new LoadBalancingSettings(
                 "random",
-                List.of(1.0),
+                1,
+                ServerFault.NONE,
                 1,
                 0,
                 ServiceTime.parse("constant:100us"),
@@ -20,7 +20,7 @@ class BalancingPayloadTest extends IncompressibleLoadContract {
                 context.settings().messageBytes(),
                 1);
         try (LoadBalancingLoop loop = new LoadBalancingLoop(transport, settings, Thread::new, error -> {})) {
-            loop.begin();
+            loop.begin(0);
             repeat(messages, loop::sendNext);
             loop.finish();
         }

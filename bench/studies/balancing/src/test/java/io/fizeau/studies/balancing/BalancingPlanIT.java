@@ -19,9 +19,27 @@ class BalancingPlanIT {
             value = {
                 "run --suites balancing --server thread | --server thread does not apply to suite balancing",
                 "run --flamegraph --suites roundtrip,balancing | does not apply to suite balancing",
+                "run --suites balancing -- -p fault=dies | no steady state with this fault",
+                "run --suites caching -- -p cache=200% | cache=200",
+                "sweep --suites balancing | cannot be swept",
                 "run --suites balancing -- -p load=much | must be numbers"
             })
     void shouldNameTheReasonOfARejection(String arguments, String reason) {
         assertThat(DryRun.of(home, arguments.split(" ")).error()).contains(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "-- -p load=0.9 | 1 x 10 s measurement",
+                "--duration 10s | 6 of 12 rows will get no verdict: the steady state needs --duration 20s",
+                "--duration 20s | which the plan includes",
+                "-- -p load=0.9 -p service=exponential:100ms | needs --duration 1916s"
+            })
+    void shouldDeriveTheDurationFromTheQueues(String options, String text) {
+        assertThat(DryRun.of(home, ("run --suites balancing --rounds 2 " + options).split(" "))
+                        .plan())
+                .contains(text);
     }
 }

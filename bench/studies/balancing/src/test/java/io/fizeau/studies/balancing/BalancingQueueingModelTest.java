@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.sun.management.ThreadMXBean;
+import io.fizeau.bench.protocol.ServiceTime;
+import io.fizeau.results.metric.Saturation;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.DoubleStream;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,14 +61,59 @@ class BalancingQueueingModelTest {
         assertThat((double) outcome.duplicates() / outcome.requests()).isCloseTo(0.05, within(0.005));
     }
 
-    /** The faster of two M/M/1 queues, each with twice the load. Duplication helps below a load of 1/3. */
-    @ParameterizedTest
-    @CsvSource({"0.2, 0.83", "0.4, 2.50"})
-    void shouldMatchModelWhenDuplicatingEveryRequest(final double load, final double mean) {
-        final BalancingResult outcome = new Simulation("hedged?after=0ns&budget=100", 50, 1, 0).run(load, 500_000);
+    /** The mean is that of an independent simulator. If the losing copy stayed queued, it would be more than twice as high. */
+    @Test
+    void shouldCancelTheLosingCopyOfAHedgedRequest() {
+        final BalancingResult outcome = new Simulation("hedged", 10, 1, 0).run(0.9, 2_000_000);
 
-        assertThat(outcome.latencies().meanNs() / SERVICE_NS).isCloseTo(mean, Percentage.withPercentage(5));
-        assertThat(outcome.duplicates()).isEqualTo(outcome.requests());
+        assertThat(outcome.latencies().meanNs() / SERVICE_NS).isCloseTo(8.4, Percentage.withPercentage(5));
+        assertThat(outcome.expectedNs()).isNaN();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "random, 0.9, 1, false",
+        "random, 0.5, 3, true",
+        "round-robin, 0.4, 3, true",
+        "least-outstanding, 0.5, 3, false"
+    })
+    void shouldFindOneOverloadedServer(
+            final String policy, final double load, final int slowdown, final boolean isSaturated) {
+        final Simulation simulation = new Simulation(policy, 10, 1, 0);
+        simulation.firstSlowdown = slowdown;
+
+        assertThat(simulation.run(load, 50_000).standingQueueFraction() > Saturation.MAX_STANDING_QUEUE)
+                .isEqualTo(isSaturated);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 0.3", "10, 0.8", "1, 0.7", "100, 0.8"})
+    void shouldPlanIterationsWithoutBiasAndWithTheStatedError(final int servers, final double load) {
+        // With a service time of 1 s, the seconds are service times.
+        final long serviceTimes = QueueTimes.of(new LoadBalancingSettings(
+                        "random", servers, ServerFault.NONE, 1, 0, ServiceTime.parse("exponential:1s"), load, 32, 0))
+                .iteration()
+                .toSeconds();
+        final Simulation simulation = new Simulation("random", servers, 1, 0);
+        final double[] errors = new double[100];
+        for (int i = 0; i < errors.length; i++) {
+            simulation.balancer.recordFrom(
+                    (long) (simulation.nowNs + QueueTimes.LEAD_IN_FRACTION * serviceTimes * SERVICE_NS));
+            errors[i] = simulation
+                                    .run(load, (int) (serviceTimes * load * servers))
+                                    .latencies()
+                                    .meanNs()
+                            * (1 - load)
+                            / SERVICE_NS
+                    - 1;
+        }
+
+        assertThat(DoubleStream.of(errors).average().orElseThrow()).isCloseTo(0, within(0.025));
+        assertThat(Math.sqrt(DoubleStream.of(errors)
+                        .map(error -> error * error)
+                        .average()
+                        .orElseThrow()))
+                .isLessThan(0.08);
     }
 
     /** A hit ratio of 50% reduces the load from 0.9 to 0.45, and the mean from 10 to 0.91. */
@@ -87,6 +136,16 @@ class BalancingQueueingModelTest {
         simulation.offer(0.8, 50_000);
 
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(50_000);
+    }
+
+    @Test
+    void shouldNeedLongerIfThePolicyPrefersAServer() {
+        final LoadBalancingSettings settings = new LoadBalancingSettings(
+                "random", 2, ServerFault.NONE, 1, 0, ServiceTime.parse("exponential:1ms"), 0.5, 32, 0);
+
+        assertThat(QueueTimes.of(settings, List.of(5_100L, 4_900L))).isEqualTo(QueueTimes.of(settings));
+        assertThat(QueueTimes.of(settings, List.of(9_500L, 500L)).iteration())
+                .isGreaterThan(QueueTimes.of(settings).iteration().multipliedBy(50));
     }
 
     @Test
@@ -150,6 +209,7 @@ class BalancingQueueingModelTest {
         private final int[] killedAfter;
         private double nowNs = 1;
         private double hitRatio;
+        private int firstSlowdown = 1;
 
         Simulation(final String policy, final int servers, final int clients, final long maxStalenessNs) {
             this.servers = new ServerQueue[servers];
@@ -171,7 +231,7 @@ class BalancingQueueingModelTest {
             while (balancer.hasOutstandingRequests()) {
                 advance(nowNs + SERVICE_NS);
             }
-            return balancer.drainResults();
+            return balancer.drainResults((long) (100 * SERVICE_NS));
         }
 
         void offer(final double load, final int requests) {
@@ -211,7 +271,7 @@ class BalancingQueueingModelTest {
 
         @Override
         public void send(final int server, final long attemptId, final boolean isTied, final long serviceNs) {
-            servers[server].add(attemptId, isTied, serviceNs, (long) nowNs);
+            servers[server].add(attemptId, isTied, server == 0 ? firstSlowdown * serviceNs : serviceNs, (long) nowNs);
         }
 
         @Override
@@ -223,7 +283,7 @@ class BalancingQueueingModelTest {
 
         @Override
         public void onStarted(final long attemptId) {
-            balancer.onStarted(attemptId);
+            balancer.cancelOther(attemptId);
         }
 
         @Override

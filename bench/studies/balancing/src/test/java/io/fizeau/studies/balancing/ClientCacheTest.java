@@ -16,17 +16,34 @@ class ClientCacheTest {
     @ParameterizedTest
     @CsvSource({"1.0, 0.651, 0.747", "0.8, 0.423, 0.560"})
     void shouldHaveHigherHitRatioThanLru(final double zipf, final double lruHitRatio, final double optimalHitRatio) {
-        final CacheRatios ratios = runRequests(new ClientCache(KEYS, zipf, KEYS / 10, Duration.ZERO, Duration.ZERO, 3));
+        final CacheRatios ratios =
+                runRequests(new ClientCache(new CacheSettings(KEYS, zipf, KEYS / 10, Duration.ZERO, Duration.ZERO), 3));
 
         assertThat(ratios.hitRatio()).isBetween(lruHitRatio, optimalHitRatio + 0.005);
         assertThat(ratios.staleRatio()).isZero();
+    }
+
+    /** Uniform keys hit in proportion to the capacity, or n / (1 + n) with n requests per key and TTL. */
+    @ParameterizedTest
+    @CsvSource({"100000, 0, 1", "10000, 0, 0.1", "100000, 300, 0.75"})
+    void shouldStartInTheSteadyState(final int capacity, final int ttlSeconds, final double hitRatio) {
+        final ClientCache cache = new ClientCache(
+                new CacheSettings(100_000, 0, capacity, Duration.ofSeconds(ttlSeconds), Duration.ZERO), 3);
+
+        cache.prime(1_000);
+        for (int i = 0; i < 10_000; i++) {
+            cache.lookUp(cache.nextKey(), 0);
+        }
+
+        assertThat(cache.drainRatios().hitRatio()).isBetween(hitRatio - 0.015, hitRatio + 0.015);
     }
 
     @Test
     void shouldDetectStaleHits() {
         final Duration updateInterval = Duration.ofNanos(REQUESTS / 2);
 
-        final CacheRatios ratios = runRequests(new ClientCache(KEYS, 1, KEYS, Duration.ZERO, updateInterval, 3));
+        final CacheRatios ratios =
+                runRequests(new ClientCache(new CacheSettings(KEYS, 1, KEYS, Duration.ZERO, updateInterval), 3));
 
         // Each value changes once, or a little more often.
         assertThat(ratios.staleRatio()).isBetween(0.3, 0.8);
@@ -35,7 +52,9 @@ class ClientCacheTest {
     @Test
     void shouldRejectCacheThatExceedsHeap() {
         assertThatThrownBy(() -> new ClientCache(
-                        Integer.MAX_VALUE / 2, 1, Integer.MAX_VALUE / 2, Duration.ZERO, Duration.ZERO, 1))
+                        new CacheSettings(
+                                Integer.MAX_VALUE / 2, 1, Integer.MAX_VALUE / 2, Duration.ZERO, Duration.ZERO),
+                        1))
                 .hasMessageContaining("choose a smaller one");
     }
 
@@ -43,9 +62,9 @@ class ClientCacheTest {
     private static CacheRatios runRequests(final ClientCache cache) {
         for (int now = 0; now < REQUESTS; now++) {
             final int key = cache.nextKey();
-            if (!cache.lookUp(key, now)) {
+            if (!cache.lookUp(key, 1)) {
                 cache.onRequest(now, key);
-                cache.put(now, now);
+                cache.onResponse(now);
             }
         }
         return cache.drainRatios();

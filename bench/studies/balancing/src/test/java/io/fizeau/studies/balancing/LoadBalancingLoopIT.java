@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.registry.Transports;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
@@ -49,7 +48,7 @@ class LoadBalancingLoopIT {
     @Test
     void shouldRerouteRequestsOfKilledServer() {
         try (LoadBalancingLoop loop = loop("tcp-nio", "round-robin", 0.99)) {
-            loop.begin();
+            loop.begin(0);
             for (int i = 0; i < REQUESTS; i++) {
                 loop.sendNext();
                 if (i == REQUESTS / 2) {
@@ -68,7 +67,7 @@ class LoadBalancingLoopIT {
     @Test
     void shouldFailWhenNoServerIsUp() {
         try (LoadBalancingLoop loop = loop("tcp-nio", "two-choices", 0.5)) {
-            loop.begin();
+            loop.begin(0);
             for (int server = 0; server < 4; server++) {
                 loop.kill(server);
             }
@@ -98,13 +97,13 @@ class LoadBalancingLoopIT {
             final String name, final String value, final String expectedMessage) {
         final Map<String, String> params = new HashMap<>(Map.of(
                 "servers", "10", "load", "0.5", "policy", "random", "service", "constant:1ms", "messageBytes", "32"));
-        SimulatedServersParams.validate(params);
+        LoadBalancingSettings.of(params, 0);
         params.put(name, value);
-        assertThatThrownBy(() -> SimulatedServersParams.validate(params)).hasMessageContaining(expectedMessage);
+        assertThatThrownBy(() -> LoadBalancingSettings.of(params, 0)).hasMessageContaining(expectedMessage);
     }
 
     private static BalancingResult run(final LoadBalancingLoop loop) {
-        loop.begin();
+        loop.begin(0);
         for (int i = 0; i < REQUESTS; i++) {
             loop.sendNext();
         }
@@ -115,7 +114,7 @@ class LoadBalancingLoopIT {
         return new LoadBalancingLoop(
                 Transports.installed().resolve(transport),
                 new LoadBalancingSettings(
-                        policy, Collections.nCopies(4, 1.0), 2, 0, ServiceTime.parse("constant:100us"), load, 32, 42),
+                        policy, 4, ServerFault.NONE, 2, 0, ServiceTime.parse("constant:100us"), load, 32, 42),
                 Thread::new,
                 errors::add);
     }

@@ -41,11 +41,13 @@ public final class ClusterFixture implements AutoCloseable {
     private static final Duration MIN_SETTLE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final int SETTLE_ELECTION_TIMEOUTS = 10;
+    private static final int CATCH_UP_FACTOR = 3;
     /** The poller, and the conductor, sender and receiver of a media driver. */
     private static final int THREADS_WITH_DRIVER = 4;
 
     private static final long STALE_READ_CLIENT_ID = KeyValueStore.LOAD_CLIENT_ID + 1;
 
+    private final long startNs = System.nanoTime();
     private final ClusterSetup setup;
     private final ConfiguredCluster cluster;
     private final Optional<LinkClient> link = LinkClient.current();
@@ -186,7 +188,8 @@ public final class ClusterFixture implements AutoCloseable {
      */
     void requireEqualStates(final long sequence, final Runnable read) {
         nodes.forEach(node -> node.awaitApplied(sequence));
-        final long deadlineNs = System.nanoTime() + settleTimeoutNs();
+        // A distant node outside the quorum can have fallen behind for as long as the cluster has run.
+        final long deadlineNs = System.nanoTime() + settleTimeoutNs() + CATCH_UP_FACTOR * (System.nanoTime() - startNs);
         while (!haveAllApplied()) {
             if (System.nanoTime() - deadlineNs > 0) {
                 throw failure("a cluster node did not catch up");

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * A cluster node. Parameters: the cluster's UUID, the node ID, its port or 0, the node count, the election timeout, the
- * fsync policy and the idle strategy.
+ * fsync policy, the leader and the idle strategy.
  */
 @AutoService(LaunchRole.class)
 public final class ClusterNodeRole implements LaunchRole {

@@ -22,21 +22,21 @@ import java.util.Map;
  */
 public record ClusterSetup(String spec, ClusterConfig config, IdleMode idleMode) {
     /** The number of {@link #arguments()}. */
-    public static final int ARGUMENT_COUNT = 5;
+    public static final int ARGUMENT_COUNT = 6;
 
     private static final Option<IdleMode> IDLE = Option.choice("idle", IdleMode.class, IdleMode.SLEEP, "idle strategy");
     private static final String DRIVER_IDLE = "driverIdle";
 
     /**
-     * Parses the spec, the node count, the election timeout, the fsync policy and the idle strategy.
+     * Parses the spec, the node count, the election timeout, the fsync policy, the leader and the idle strategy.
      *
      * @throws TransportException if a value is invalid.
      */
     public static ClusterSetup parse(final List<String> arguments) {
         return new ClusterSetup(
                 arguments.get(0),
-                ClusterConfig.parse(arguments.get(1), arguments.get(2), arguments.get(3)),
-                IDLE.parse(arguments.get(4)));
+                ClusterConfig.parse(arguments.get(1), arguments.get(2), arguments.get(3), arguments.get(4)),
+                IDLE.parse(arguments.get(5)));
     }
 
     /** Returns the values from which {@link #parse} creates an equal setup. */

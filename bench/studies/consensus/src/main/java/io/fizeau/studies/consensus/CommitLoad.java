@@ -7,10 +7,16 @@ import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.cluster.ClusterClient;
 import io.fizeau.core.cluster.CommandListener;
+import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.diagnosis.Counter;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.transports.link.LinkClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.DoubleStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +26,14 @@ import org.jspecify.annotations.Nullable;
  * the number of acknowledged writes. Allocates nothing per command. Confined to the benchmark thread.
  */
 public final class CommitLoad implements CommandListener, AutoCloseable {
-    /** An emulated link forwards tens of thousands of packets per second, and each command needs several. */
-    private static final int MAX_IN_FLIGHT_OVER_LINK = 32;
+    /** The time for which clusters are started until one elects the row's leader. It is below the timeout of an iteration. */
+    private static final long MAX_ELECTIONS_NS = TimeUnit.SECONDS.toNanos(50);
+
+    private static final long PROBE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long MAX_PROBES_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The commands in flight over a link while a row without a window warms up and verifies. */
+    private static final int UNMEASURED_WINDOW = 32;
 
     private static final int WARM_UP_BATCH = 512;
 
@@ -29,6 +41,7 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
     private final ClusterClient client;
     private final IdleStrategy idleStrategy;
     private final CommandEncoder commands;
+
     private final int maxInFlight;
     private final long timeoutNs;
     private final long[] submittedNs = new long[ClusterClient.WINDOW];
@@ -44,19 +57,14 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
     private List<SecondaryMetric> warmUpMetrics = List.of();
     private @Nullable TransportException failure;
 
-    /**
-     * Starts a cluster, and waits until all nodes have applied a first command.
-     *
-     * @param commandBytes the length of each command.
-     * @throws TransportException if the cluster does not start. Nothing is left running.
-     */
-    public CommitLoad(final ClusterSetup setup, final int commandBytes) {
+    private CommitLoad(final ClusterSetup setup, final int commandBytes, final Optional<Integer> window) {
         this.fixture = new ClusterFixture(setup);
         try {
             this.client = fixture.connect(this);
             this.idleStrategy = setup.idleMode().newStrategy();
             this.commands = new CommandEncoder(commandBytes);
-            this.maxInFlight = fixture.link().isPresent() ? MAX_IN_FLIGHT_OVER_LINK : ClusterClient.WINDOW;
+
+            this.maxInFlight = fixture.link().isPresent() ? window.orElse(UNMEASURED_WINDOW) : ClusterClient.WINDOW;
             this.timeoutNs = fixture.settleTimeoutNs();
             fixture.nodes().forEach(node -> node.awaitApplied(0));
             final long deadlineNs = System.nanoTime() + timeoutNs;
@@ -70,6 +78,37 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
             fixture.close();
             throw e;
         }
+    }
+
+    /**
+     * Starts a cluster, and waits until all nodes have applied a first command. If a protocol cannot appoint the leader, its
+     * cluster is started again until the right node wins.
+     *
+     * @param commandBytes the length of each command.
+     * @param window the window of a row that pipelines its commits.
+     * @throws TransportException if the cluster does not start. Nothing is left running.
+     */
+    public static CommitLoad open(final ClusterSetup setup, final int commandBytes, final Optional<Integer> window) {
+        final long startNs = System.nanoTime();
+        do {
+            final CommitLoad load = new CommitLoad(setup, commandBytes, window);
+            if (load.hasIntendedLeader()) {
+                return load;
+            }
+            load.close();
+        } while (System.nanoTime() - startNs < MAX_ELECTIONS_NS);
+        throw new TransportException(
+                RecoveryAction.FAIL_BENCHMARK,
+                "node " + setup.config().leaderId() + " won no election: select another with -p leader");
+    }
+
+    /** The nodes differ only on several hosts, or with unequal delays between them. */
+    private boolean hasIntendedLeader() {
+        return client.leaderId() == fixture.setup().config().leaderId()
+                || (LinkClient.currentMultiHost().isEmpty()
+                        && fixture.link()
+                                .map(link -> link.impairment().pairs().isEmpty())
+                                .orElse(true));
     }
 
     /** Starts an iteration. Before the second one, pipelined commits run until the JIT compilers of all processes are idle. */
@@ -89,11 +128,11 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
     }
 
     /** Keeps the window full until this many more writes have completed. Returns the number of completed commands. */
-    public long commitPipelined(final int count) {
+    public long commitPipelined(final int window, final int count) {
         // A poll may complete more than was asked for. The surplus counts towards the next call.
         creditedCount += count;
         while (completedCount < creditedCount) {
-            while (client.hasCapacity() && client.nextSequence() - completedCount < maxInFlight) {
+            while (client.hasCapacity() && client.nextSequence() - completedCount < window) {
                 submitWrite();
             }
             poll();
@@ -101,8 +140,12 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
         return completedCount;
     }
 
-    /** Publishes the latencies, and verifies that every acknowledged write was applied exactly once. */
-    public void endIteration() {
+    /**
+     * Publishes the latencies, and verifies that every acknowledged write was applied exactly once.
+     *
+     * @param window the window of pipelined commits, whose effect on the rate is then probed.
+     */
+    public void endIteration(final Optional<Integer> window) {
         drain();
         final LatencyDistribution latencies = recorder.drain();
         final List<SecondaryMetric> metrics = new ArrayList<>(warmUpMetrics);
@@ -110,6 +153,12 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
         metrics.add(SecondaryMetric.mean(
                 ClusterMetrics.RETRIES,
                 (double) (client.retryCount() - startRetryCount) / Math.max(1, latencies.count())));
+        window.ifPresent(size -> metrics.addAll(List.of(
+                SecondaryMetric.mean(Counter.CLIENT_WINDOW.metric(), size),
+                SecondaryMetric.mean(Counter.WINDOW_GAIN.metric(), windowGain(size)))));
+        if (!hasIntendedLeader()) {
+            throw fixture.failure("node " + client.leaderId() + " replaced the leader: raise -p electionTimeout");
+        }
         verify();
         fixture.requireNoExits();
         IterationMetrics.ofClosedLoop(latencies, metrics).publish();
@@ -138,9 +187,31 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
         fixture.close();
     }
 
+    /** Returns the factor by which the rate rises from half of a window to all of it, or from one command to two. */
+    private double windowGain(final int window) {
+        final int half = Math.max(1, window / 2);
+        final DoubleStream.Builder gains = DoubleStream.builder();
+        final long startNs = System.nanoTime();
+        do { // by Little's law, the rate is the window divided by the mean latency
+            gains.add(2 * meanLatencyNs(half) / meanLatencyNs(2 * half));
+        } while (System.nanoTime() - startNs < MAX_PROBES_NS);
+        return Summary.of(gains.build().toArray()).median();
+    }
+
+    private double meanLatencyNs(final int window) {
+        commitPipelined(window, window);
+        recorder.reset();
+        final long startNs = System.nanoTime();
+        do {
+            commitPipelined(window, window);
+        } while (System.nanoTime() - startNs < PROBE_NS);
+        drain();
+        return recorder.drain().meanNs();
+    }
+
     /** Runs both loops, so that neither deoptimizes the code of the other. */
     private void warmUp() {
-        commitPipelined(maxInFlight < ClusterClient.WINDOW ? maxInFlight : WARM_UP_BATCH);
+        commitPipelined(maxInFlight, fixture.link().isPresent() ? maxInFlight : WARM_UP_BATCH);
         commit();
         commit();
     }
@@ -148,7 +219,8 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
     private void verify() {
         isVerifying = true;
         for (int key = 0; key < KeyValueStore.KEY_COUNT; key++) {
-            while (!client.hasCapacity() || client.nextSequence() - completedCount >= maxInFlight) {
+            while (!client.hasCapacity()
+                    || client.nextSequence() - completedCount >= Math.max(UNMEASURED_WINDOW, maxInFlight)) {
                 poll();
             }
             submit(key, commands.get(key));

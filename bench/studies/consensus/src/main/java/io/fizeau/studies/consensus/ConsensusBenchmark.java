@@ -1,5 +1,6 @@
 package io.fizeau.studies.consensus;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -13,6 +14,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
 /**
  * Measures the latency and the throughput of commits in a cluster of processes. The leader responds to a write once a quorum
@@ -30,24 +33,40 @@ public class ConsensusBenchmark extends ClusterBenchmark {
     @Param("off")
     public String fsync;
 
+    /** The ID of the leader, from 0. On unequal links, the commit latency depends on it. */
+    @Param("0")
+    public String leader;
+
     private CommitLoad load;
+    private Optional<Integer> window = Optional.empty();
+
+    /** The parameter of pipelined commits. */
+    @State(Scope.Thread)
+    public static class PipelineState {
+        /** The commands that the client keeps in flight, 1 to 128. */
+        @Param("128")
+        public int window;
+    }
 
     /** Starts the nodes and the client. */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        load = new CommitLoad(ClusterParams.setup(ClusterParams.of(params)), messageBytes);
+        window = ClusterParams.window(paramValues(params));
+        load = CommitLoad.open(ClusterParams.setup(paramValues(params)), messageBytes, window);
     }
 
     /** Resets the latencies. */
     @Setup(Level.Iteration)
     public void beginIteration() {
         load.beginIteration();
+        // Over a link, responses come in bursts. Starting where an iteration ends, in a burst, keeps the rate unbiased.
+        window.ifPresent(size -> load.commitPipelined(size, BATCH_SIZE));
     }
 
     /** Publishes the latencies. Fails unless every acknowledged write was applied exactly once. */
     @TearDown(Level.Iteration)
-    public void endIteration() {
-        load.endIteration();
+    public void endIteration(final IterationParams iteration) {
+        load.endIteration(window.filter(size -> iteration.getType() == IterationType.MEASUREMENT));
     }
 
     /** Stops the client and the nodes. */
@@ -64,10 +83,10 @@ public class ConsensusBenchmark extends ClusterBenchmark {
         return load.commit();
     }
 
-    /** Keeps 128 commands in flight, or 32 over an emulated link, until another batch has been committed. */
+    /** Keeps the window full until another batch has been committed. */
     @Benchmark
     @OperationsPerInvocation(BATCH_SIZE)
-    public long commits() {
-        return load.commitPipelined(BATCH_SIZE);
+    public long commits(final PipelineState state) {
+        return load.commitPipelined(state.window, BATCH_SIZE);
     }
 }

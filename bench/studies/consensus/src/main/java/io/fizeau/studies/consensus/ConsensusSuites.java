@@ -19,11 +19,9 @@ import java.util.Map;
 @AutoService(SuiteProvider.class)
 public final class ConsensusSuites implements SuiteProvider {
 
-    private static final String[] CLUSTER_SETTINGS = {"nodes", "fsync", "idle"};
-
     private static final SuiteDescriptor COMMIT = SuiteDescriptor.builder(
                     "consensus", "ConsensusBenchmark.commit", "Commit")
-            .scenario(CLUSTER_SETTINGS)
+            .scenario("nodes", "leader", "fsync", "idle")
             .primary(Metrics.P50, ClusterMetrics.MEAN_COMMIT_TIME, Metrics.P99)
             .table(
                     "Commit: one write in flight, from the client's send to the leader's response, after a quorum has logged"
@@ -36,10 +34,11 @@ public final class ConsensusSuites implements SuiteProvider {
 
     private static final SuiteDescriptor PIPELINED_COMMITS = SuiteDescriptor.builder(
                     "consensus", "ConsensusBenchmark.commits", "Pipelined commits")
-            .scenario(CLUSTER_SETTINGS)
+            .scenario("window", "nodes", "leader", "fsync", "idle")
+            .diagnosed()
             .primary(Metrics.THROUGHPUT, ClusterMetrics.SLOWEST_COMMIT)
             .table(
-                    "Pipelined commits: 128 writes in flight, or 32 over an emulated link; slowest commit: per fork, including"
+                    "Pipelined commits: window: the client's writes in flight; slowest commit: per fork, including"
                             + " log compaction.",
                     SuiteColumn.of("p50", Metrics.percentile("service:p50")),
                     SuiteColumn.of(ClusterMetrics.SLOWEST_COMMIT),

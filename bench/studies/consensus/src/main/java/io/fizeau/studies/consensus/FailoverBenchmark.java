@@ -53,7 +53,7 @@ public class FailoverBenchmark extends ClusterBenchmark {
     /** Starts the nodes and the client. */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        final Map<String, String> values = ClusterParams.of(params);
+        final Map<String, String> values = paramValues(params);
         load = new FailoverLoad(ClusterParams.setup(values), ClusterParams.faultPlan(values), messageBytes);
     }
 

@@ -12,7 +12,7 @@ class ClusterNodeRoleTest extends LaunchRoleContract {
     private static final String CLUSTER_ID = new UUID(1, 2).toString();
 
     ClusterNodeRoleTest() {
-        super(ClusterNodeRole.NAME, CLUSTER_ID, "0", "0", "3", "200ms", "on", "sleep");
+        super(ClusterNodeRole.NAME, CLUSTER_ID, "0", "0", "3", "200ms", "on", "0", "sleep");
     }
 
     @Test

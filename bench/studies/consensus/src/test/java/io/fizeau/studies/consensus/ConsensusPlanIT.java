@@ -22,6 +22,8 @@ class ConsensusPlanIT {
             value = {
                 "run --transports tcp-nio+raft --suites roundtrip | needs --suites consensus or failover, not roundtrip",
                 "run --suites failover --hosts localhost,b -- -p fault=leader-isolated | a partition needs the emulated link",
+                "run --suites consensus -- -p leader=3 | leader=3",
+                "run --suites consensus -- -p window=129 | window=129",
                 "run --suites failover -- -p nodes=1 | tolerates no fault"
             })
     void shouldNameTheReasonOfARejection(String arguments, String reason) {

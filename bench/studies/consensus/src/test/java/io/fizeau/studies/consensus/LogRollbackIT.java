@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class LogRollbackIT {
     @Test
     void shouldReportWritesThatARollbackOfAllLogsHasLost() throws Exception {
-        ClusterSetup setup = ClusterSetup.parse(List.of("udp+raft", "3", "200ms", "off", "sleep"));
+        ClusterSetup setup = ClusterSetup.parse(List.of("udp+raft", "3", "200ms", "off", "any", "sleep"));
         try (FailoverLoad load =
                 new FailoverLoad(setup, FaultPlan.parse(setup.config(), "leader-killed", "auto", "500"), 32)) {
             List<NodeSupervisor> nodes = load.fixture().nodes();

@@ -17,7 +17,6 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.CompilerControl;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -30,14 +29,15 @@ import org.openjdk.jmh.infra.IterationParams;
 /**
  * Measures the cost of encoding and decoding a message, compared with the cost of transporting it.
  *
- * <p>The client encodes an {@link Order}, sends it, and reads every field of the echo. After each iteration, these
- * stages are timed separately and interleaved: {@code codec:encode}, {@code codec:decode}, {@code codec:transport} (a round
- * trip of pre-encoded bytes, including the copy out) and {@code codec:roundTrip}. None is derived by subtraction.
+ * <p>The client encodes an {@link Order}, sends it, and reads every field of the echo. After each iteration,
+ * {@code codec:roundTrip} times all of that, interleaved with {@code codec:transport}: a round trip of pre-encoded bytes,
+ * including the copy out. {@code codec:encode} and {@code codec:decode} are those of a plain loop over the orders. Between system
+ * calls, with colder caches, they take longer.
  * {@code codec:bytes} is the encoded length.
  */
 @State(Scope.Thread)
 public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
-    /** Odd, so that each of the interleaved stages sees every order. */
+
     private static final int ORDER_COUNT = 255;
 
     /** The name of a {@link Codec}. */
@@ -93,21 +93,15 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     private List<SecondaryMetric> timeStages() {
         loop.begin(MessageCheck.SEQUENCE);
         final PreEncodedPayload preEncoded = new PreEncodedPayload();
-        // An echo is slower after a pause. In this sequence of stages, the pauses are as long as in the benchmark
-        // itself.
-        final double[] mediansNs = StageTimer.medianNs(
-                () -> encode(scratch, 0),
-                () -> roundTrip(preEncoded),
-                this::decodePreEncoded,
-                () -> roundTrip(encodingPayload));
+        final double[] roundTripsNs =
+                StageTimer.medianNs(() -> roundTrip(preEncoded), () -> roundTrip(encodingPayload));
         loop.endPhase();
+        final double[] passesNs = StageTimer.medianNs(this::encodeAll, this::decodeAll);
         return List.of(
-                SecondaryMetric.mean(PayloadSuites.ENCODE_TIME, mediansNs[0]),
-                SecondaryMetric.mean(PayloadSuites.DECODE_TIME, mediansNs[2]),
-                SecondaryMetric.mean("codec:transport", mediansNs[1], "ns"),
-                SecondaryMetric.mean(PayloadSuites.CODEC_ROUND_TRIP, mediansNs[3]),
-                SecondaryMetric.mean(
-                        "codec:sum", (mediansNs[0] + mediansNs[1] + mediansNs[2]) / mediansNs[3], "fraction"),
+                SecondaryMetric.mean(PayloadSuites.ENCODE_TIME, passesNs[0] / ORDER_COUNT),
+                SecondaryMetric.mean(PayloadSuites.DECODE_TIME, passesNs[1] / ORDER_COUNT),
+                SecondaryMetric.mean("codec:transport", roundTripsNs[0], "ns"),
+                SecondaryMetric.mean(PayloadSuites.CODEC_ROUND_TRIP, roundTripsNs[1]),
                 SecondaryMetric.mean("codec:bytes", meanBytes, "B"));
     }
 
@@ -121,21 +115,20 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
         return orderIndex;
     }
 
-    /** Encodes the next order and returns its length. Not inlined, so that its cost is the same at every call site. */
-    @CompilerControl(CompilerControl.Mode.DONT_INLINE)
-    int encode(final MutableDirectBuffer buffer, final int offset) {
-        return codecInstance.encode(orders[nextOrderIndex()], buffer, offset);
+    private long encodeAll() {
+        long bytes = 0;
+        for (final Order order : orders) {
+            bytes += codecInstance.encode(order, scratch, 0);
+        }
+        return bytes;
     }
 
-    /** Decodes an order and returns a digest of all its fields. Not inlined, like {@link #encode}. */
-    @CompilerControl(CompilerControl.Mode.DONT_INLINE)
-    long decode(final DirectBuffer buffer, final int length) {
-        return codecInstance.digest(buffer, 0, length);
-    }
-
-    private long decodePreEncoded() {
-        final UnsafeBuffer order = encodedOrders[nextOrderIndex()];
-        return decode(order, order.capacity());
+    private long decodeAll() {
+        long digest = 0;
+        for (final UnsafeBuffer order : encodedOrders) {
+            digest ^= codecInstance.digest(order, 0, order.capacity());
+        }
+        return digest;
     }
 
     /** Runs one round trip of an order and returns a digest of all fields of the echo. */
@@ -174,14 +167,14 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
 
         @Override
         public void write(final MutableDirectBuffer message, final int offset) {
-            message.putInt(offset, encode(message, offset + Integer.BYTES));
+            message.putInt(offset, codecInstance.encode(orders[nextOrderIndex()], message, offset + Integer.BYTES));
         }
 
         @Override
         public void read(final DirectBuffer response, final int offset) {
             final int length = response.getInt(offset);
             response.getBytes(offset + Integer.BYTES, responseCopy, 0, length);
-            digest = decode(responseCopy, length);
+            digest = codecInstance.digest(responseCopy, 0, length);
         }
     }
 }

@@ -50,9 +50,10 @@ public final class PayloadSuites implements SuiteProvider {
             .primary(CODEC_ROUND_TRIP, ENCODE_TIME, DECODE_TIME)
             .table(
                     "Codecs: mean times for an order with seven fills; transport: the round trip of the encoded bytes;"
-                            + " total: all steps together.",
+                            + " total: all steps together; encode and decode: in a plain loop.",
                     SuiteColumn.of("transport", Metrics.duration("codec:transport")),
-                    SuiteColumn.of("size", Metric.descriptive("codec:bytes", "B")),
+                    SuiteColumn.of("size", Metric.descriptive("codec:bytes", "B"))
+                            .inAbridgedTable(),
                     SuiteColumn.ALLOCATION)
             .build();
 

@@ -9,8 +9,11 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.studies.scale.connections.ConnectionSetupTrial;
 import io.fizeau.studies.scale.connections.MultiConnectionParams;
 import io.fizeau.studies.scale.fanout.FanOutSuite;
+import io.fizeau.transports.link.LinkKind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,7 @@ import java.util.Optional;
 @AutoService(SuiteProvider.class)
 public final class ScaleSuites implements SuiteProvider {
 
+    private static final String MEMORY = "Memory per connection";
     private static final Metric CLIENT_HEAP = Metrics.cost("client:memory.heap", "client heap", "B/connection");
 
     private static final Metric CLIENT_OFF_HEAP =
@@ -29,11 +33,17 @@ public final class ScaleSuites implements SuiteProvider {
     private static final Metric SERVER_OFF_HEAP =
             Metrics.cost("server:memory.offHeap", "server off-heap memory", "B/connection");
 
+    private static final SuiteColumn RESUMED =
+            SuiteColumn.of("resumed", ConnectionSetupTrial.RESUMED).inAbridgedTable();
+
     private static final SuiteDescriptor NEW_CONNECTION = SuiteDescriptor.builder(
                     "connections", "ConnectionBenchmark.setUp", "New connection")
             .primary(Metrics.P50, Metrics.P99)
             .table(
                     "New connection: from connect to the response to a first message; open: until the client side is open.",
+                    SuiteColumn.of("round trips", ConnectionSetupTrial.ROUND_TRIPS)
+                            .inAbridgedTable(),
+                    RESUMED,
                     SuiteColumn.of("open p50", Metrics.percentile("opened:p50")),
                     SuiteColumn.CPU,
                     SuiteColumn.ALLOCATION)
@@ -46,6 +56,7 @@ public final class ScaleSuites implements SuiteProvider {
             .table(
                     "Concurrent handshakes: new connections per second; inFlight: the number of concurrent handshakes.",
                     SuiteColumn.of(Metrics.P99),
+                    RESUMED,
                     SuiteColumn.CPU,
                     SuiteColumn.ALLOCATION)
             .build();
@@ -55,11 +66,13 @@ public final class ScaleSuites implements SuiteProvider {
             .scenario("connections")
             .primary(Metrics.THROUGHPUT, Metrics.P50)
             .table(
-                    "Echoing connections: one message in flight on each; memory: heap/off-heap per connection, for 500"
+                    "Echoing connections: one message in flight on each; memory is measured for 500"
                             + " or more connections.",
                     SuiteColumn.of(Metrics.P99),
-                    SuiteColumn.of("client memory", CLIENT_HEAP, CLIENT_OFF_HEAP),
-                    SuiteColumn.of("server memory", SERVER_HEAP, SERVER_OFF_HEAP))
+                    SuiteColumn.of("server heap", SERVER_HEAP).inTable(MEMORY),
+                    SuiteColumn.of("server off-heap", SERVER_OFF_HEAP).inTable(MEMORY),
+                    SuiteColumn.of("client heap", CLIENT_HEAP).inTable(MEMORY),
+                    SuiteColumn.of("client off-heap", CLIENT_OFF_HEAP).inTable(MEMORY))
             .build();
 
     @Override
@@ -86,6 +99,17 @@ public final class ScaleSuites implements SuiteProvider {
         @Override
         public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
             return requireReliable(transport);
+        }
+
+        /** A relay of UDP sockets keeps one for each connection, and has too few for thousands of setups. */
+        @Override
+        public boolean supportsLink(final LinkKind link) {
+            return descriptor().equals(ECHOING) || !link.hasUserSpaceRelay() || link.forwardsIpPackets();
+        }
+
+        @Override
+        public Duration primingTime(final ConfiguredTransport transport) {
+            return descriptor().equals(ECHOING) ? Duration.ZERO : ConnectionSetupTrial.primingTime(transport);
         }
 
         @Override

@@ -99,6 +99,7 @@ final class AeronClusterNode implements ClusterServer {
         final long timeoutNs = context.config().electionTimeoutNs();
         return new ConsensusModule.Context()
                 .clusterMemberId(context.selfId())
+                .appointedLeaderId(context.config().leaderId()) // -1 is also Aeron's value for none
                 .clusterMembers(IntStream.range(0, context.config().nodeCount())
                         .mapToObj(nodeId -> Stream.of(ClusterEndpoint.values())
                                 .map(endpoint -> endpoint.of(context, nodeId))

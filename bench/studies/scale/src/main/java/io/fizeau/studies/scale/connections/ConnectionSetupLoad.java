@@ -76,16 +76,32 @@ public final class ConnectionSetupLoad implements AutoCloseable {
         targetCount += connectionCount;
         while (completedCount < targetCount) {
             PollLog.beforePoll();
-            if (PollLog.afterPoll(doWork()) == 0) {
-                idleTimer.idle(context.waitModel(), idleStrategy);
-                if (--idlesUntilLivenessCheck <= 0) {
-                    checkLiveness();
-                }
-            } else {
-                idleTimer.onWork();
-            }
+            afterWork(doWork());
         }
         return completedCount;
+    }
+
+    /** Lets the pending connections complete, without recording them. An aborted handshake would waste its session ticket. */
+    void drain() {
+        for (final ConnectionSetupSlot slot : slots) {
+            final ConnectionAttempt attempt = slot.currentAttempt;
+            while (attempt != null && attempt.state == ConnectionAttemptState.IN_FLIGHT && !attempt.isSendPending) {
+                PollLog.beforePoll();
+                afterWork(poll());
+            }
+            slot.closeCurrentAttempt();
+        }
+    }
+
+    private void afterWork(final int workCount) {
+        if (PollLog.afterPoll(workCount) == 0) {
+            idleTimer.idle(context.waitModel(), idleStrategy);
+            if (--idlesUntilLivenessCheck <= 0) {
+                checkLiveness();
+            }
+        } else {
+            idleTimer.onWork();
+        }
     }
 
     /** Returns and resets the times from the connect call until the connection was open on the client. */
@@ -104,6 +120,16 @@ public final class ConnectionSetupLoad implements AutoCloseable {
         poll();
         completedCount = 0;
         targetCount = 0;
+        discardTimes();
+    }
+
+    /** Returns the number of connections that were ever started. */
+    long startedCount() {
+        return startedCount;
+    }
+
+    /** Resets the recorders, while the pending connections go on. */
+    void discardTimes() {
         connectTimes.reset();
         firstResponseTimes.reset();
     }
@@ -143,7 +169,7 @@ public final class ConnectionSetupLoad implements AutoCloseable {
                 }
             }
         }
-        return workCount + poll();
+        return workCount > 0 ? workCount : poll(); // a poll may block, which would delay the next connect
     }
 
     private int poll() {

@@ -25,9 +25,10 @@ final class EchoConnection extends LoadConnection {
     private final RandomMessage randomMessage;
     private final UnsafeBuffer message;
     private final @Nullable ReentrantLock lock;
-    private long sequence; // this and the next two fields are written by the sending thread
+    private long sequence; // this and the next three fields are written by the sending thread
     private long sentNs;
     private boolean isSendPending;
+    private boolean isRecorded;
     volatile boolean isInFlight; // written by the sending thread
 
     /**
@@ -115,7 +116,7 @@ final class EchoConnection extends LoadConnection {
             if (phaseState.isContentChecked && !new MessageContent().isIntact(buffer, offset, length)) {
                 recorder.corruptCount.incrementAndGet();
             }
-            recorder.onResponse(sentNs, nowNs);
+            recorder.onResponse(sentNs, nowNs, isRecorded);
             if (!phaseState.canSend(sequence + 1)) {
                 isInFlight = false;
                 return Delivery.CONSUMED;
@@ -128,6 +129,7 @@ final class EchoConnection extends LoadConnection {
     }
 
     private SendStatus send() {
+        isRecorded = phaseState.isRecording;
         sentNs = System.nanoTime();
         BenchmarkFrame.writeHeader(message, 0, runId, phaseState.phase, sequence, sentNs, messageBytes);
         if (phaseState.isContentChecked) {

@@ -10,6 +10,7 @@ final class EchoPhaseState {
     boolean isContentChecked; // this field and maxMessages are published by the write to isRunning
     volatile int phase;
     volatile boolean isRunning; // nothing is sent while false
+    volatile boolean isRecording; // whether the messages that are sent now count towards the latencies
     private long maxMessages;
 
     /**
@@ -21,6 +22,7 @@ final class EchoPhaseState {
     void start(final int newPhase, final MessageCheck check, final long newMaxMessages) {
         isContentChecked = check == MessageCheck.CONTENT;
         maxMessages = newMaxMessages;
+        isRecording = true;
         phase = newPhase;
         isRunning = true;
     }

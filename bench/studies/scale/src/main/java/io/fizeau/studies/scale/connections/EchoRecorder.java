@@ -29,12 +29,14 @@ final class EchoRecorder {
         this.isShared = stripeCount > 1;
     }
 
-    void onResponse(final long sentNs, final long nowNs) {
+    void onResponse(final long sentNs, final long nowNs, final boolean isRecorded) {
         if (isShared) {
             lock.lock();
         }
         try {
-            serviceTimes.recordConcurrent(sentNs, nowNs);
+            if (isRecorded) {
+                serviceTimes.recordConcurrent(sentNs, nowNs);
+            }
             responseCount.lazySet(responseCount.getPlain() + 1);
         } finally {
             if (isShared) {

@@ -102,7 +102,7 @@ public final class EchoTrial extends Trial {
         fixture.warmUp(this::beginUnrecorded, () -> echoLoad.advance(1), this::endUnrecorded, 0);
         echoLoad.begin(MessageCheck.SEQUENCE);
         fixture.startMeters();
-        echoLoad.start();
+        echoLoad.startWithLeadIn();
     }
 
     /**
@@ -116,7 +116,7 @@ public final class EchoTrial extends Trial {
 
     @Override
     public void endIteration() {
-        echoLoad.finish();
+        echoLoad.finishUnderLoad();
         fixture.stopMeters();
         final PhaseCounts counts = echoLoad.counts();
         fixture.meters().recountServerMessages();

@@ -27,6 +27,9 @@ import java.util.function.Function;
  * the next message.
  */
 public final class MultiConnectionEchoLoad implements AutoCloseable {
+    /** The messages per connection before and after those that are recorded. */
+    private static final int UNRECORDED_MESSAGES = 2;
+
     private final EchoPhaseState phaseState = new EchoPhaseState();
     private final List<EchoWorker> workers = new ArrayList<>();
     private final List<ExecutorService> executors = new ArrayList<>();
@@ -110,7 +113,29 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
             }));
         }
         workers.get(0).start();
+        restartCount();
+    }
+
+    /** Like {@link #start}, but blocks until all connections are busy. Earlier messages meet shorter queues, and are not recorded. */
+    void startWithLeadIn() {
+        phaseState.isRecording = false;
+        start();
+        advance((long) UNRECORDED_MESSAGES * connectionCount);
+        restartCount();
+        phaseState.isRecording = true;
+    }
+
+    /** Like {@link #finish}, but first keeps up the load while the last recorded messages are in flight. */
+    void finishUnderLoad() {
+        phaseState.isRecording = false;
+        restartCount();
+        advance((long) UNRECORDED_MESSAGES * connectionCount);
+        finish();
+    }
+
+    private void restartCount() {
         earlyResponseCount = responseCount();
+        targetCount = 0;
     }
 
     /**

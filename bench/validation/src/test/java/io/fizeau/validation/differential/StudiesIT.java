@@ -1,0 +1,264 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.transports.keys.KeyDirectory;
+import io.fizeau.validation.peer.Alternation;
+import io.fizeau.validation.peer.DirectLoop;
+import io.fizeau.validation.peer.PeerLoad;
+import io.fizeau.validation.peer.PeerSample;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
+
+/** Compares the studies with queueing theory, simulations, bare libraries and the compression tools. */
+@Tag("studies")
+class StudiesIT extends DifferentialCases {
+    private static final List<String> POLICIES =
+            List.of("random", "round-robin", "least-outstanding", "two-choices", "hedged", "tied");
+    private static final List<String> CLUSTERS =
+            List.of("tcp-nio+raft", "udp+multi-paxos", "udp+microraft", "aeron-udp+aeron-cluster");
+
+    /** The arguments of {@code FirstResponse} for each spec. */
+    private static final Map<String, String> BARE_LIBRARIES = Map.ofEntries(
+            Map.entry("tcp-nio", "socket false"),
+            Map.entry("tcp-blocking", "socket false"),
+            Map.entry("tls-nio", "socket true"),
+            Map.entry("tls-blocking", "socket true"),
+            Map.entry("netty", "netty false"),
+            Map.entry("http1", "http1 false"),
+            Map.entry("http1?tls=true", "http1 true"),
+            Map.entry("http2", "http2 false"),
+            Map.entry("http2?tls=true", "http2 true"),
+            Map.entry("grpc", "grpc false"),
+            Map.entry("grpc?rpc=unary", "grpc false"),
+            Map.entry("quic", "quic false"));
+
+    @Override
+    Map<String, Executable> fixedCases() {
+        Map<String, Executable> cases = new HashMap<>();
+        cases.put("large-cache", () -> checkCache(1_000_000, 0.8, 10));
+        cases.put("full-cache", () -> checkCache(1_000_000, 0.8, 100));
+        cases.put("slow-queue", () -> checkPolicy("random", 0.9, 100_000));
+        cases.put("hedging", () -> checkPolicy("hedged", 0.9, 1_000));
+        cases.put("slow-server", this::checkSlowServer);
+        cases.put("lossy-open-loop", this::checkLossyOpenLoop);
+        cases.put("prompt-accept", this::checkPromptAccept);
+        cases.put("littles-law", this::checkLittlesLaw);
+        cases.put("client-window", this::checkClientWindow);
+        BARE_LIBRARIES.keySet().forEach(spec -> cases.put(spec, () -> checkRoundTrips(spec)));
+        return cases;
+    }
+
+    @Override
+    int drawnCaseCount() {
+        return 17;
+    }
+
+    @Override
+    void checkDrawn(SplittableRandom random, int number) throws Exception {
+        switch (number % drawnCaseCount()) {
+            case 1, 2, 3, 4, 5, 6 -> checkDrawnQueue(random, POLICIES.get(number % POLICIES.size()));
+            case 7, 8, 9, 10 -> checkCommit(random, CLUSTERS.get(number % CLUSTERS.size()));
+            case 11, 12, 13, 14 ->
+                checkCache((int) logUniform(random, 1e3, 1e6), random.nextInt(16) / 10.0, (int)
+                        logUniform(random, 1, 101));
+            case 15, 16 -> checkCompression(random, number % 2 == 0 ? "lz4" : "zstd");
+            default -> checkHandshake(oneOf(random, "tls-nio", "tls-blocking"), (int) logUniform(random, 32, 8_192));
+        }
+    }
+
+    private void checkCache(int keys, double zipf, int percent) throws Exception {
+        double hitRatio = fizeau(
+                        "run --suites caching -- -p keys=%s -p zipf=%s -p cache=%s -p expiry=0s", keys, zipf, percent)
+                .value("caching:hits");
+        double[] weights = IntStream.rangeClosed(1, keys)
+                .mapToDouble(rank -> Math.pow(rank, -zipf))
+                .toArray();
+        Arrays.parallelPrefix(weights, Double::sum);
+        Cache<Integer, Boolean> cache = Caffeine.newBuilder()
+                .executor(Runnable::run)
+                .maximumSize((long) keys * percent / 100)
+                .build();
+        SplittableRandom random = new SplittableRandom(1);
+        int counted = 2_000_000;
+        int hits = 0;
+        for (int remaining = 5 * counted + 50 * keys; remaining > 0; remaining--) {
+            int key = Arrays.binarySearch(weights, random.nextDouble(weights[keys - 1]));
+            if (cache.getIfPresent(key) == null) {
+                cache.put(key, true);
+            } else if (remaining <= counted) {
+                hits++;
+            }
+        }
+        assertBetween(100 * hitRatio, 100.0 * hits / counted - 3, 100.0 * hits / counted + 3);
+    }
+
+    /** Draws M/M/1 queues whose mean reaches a standard error of 7% within two minutes. */
+    private void checkDrawnQueue(SplittableRandom random, String policy) throws Exception {
+        double load;
+        long serviceUs;
+        do {
+            load = random.nextInt(30, 91) / 100.0;
+            serviceUs = Math.round(logUniform(random, 1e3, 1e5));
+        } while (2 * (1 + load) / load / Math.pow(0.07 * (1 - load), 2) * serviceUs / QueueSimulation.SERVERS > 120e6);
+        checkPolicy(policy, load, serviceUs);
+    }
+
+    private void checkPolicy(String policy, double load, long serviceUs) throws Exception {
+        CommandResult result = fizeau(
+                "run --suites balancing -- -p policy=%s -p load=%s -p service=exponential:%sus",
+                policy, load, serviceUs);
+        double expectedUs = serviceUs
+                * (policy.equals("random") ? 1 / (1 - load) : new QueueSimulation(policy, load).meanLatency());
+        assertBetween(result.value("balancing:mean") / 1e3 / expectedUs, 0.8, 1.2);
+        result.assertEstimate();
+    }
+
+    private void checkSlowServer() throws Exception {
+        CommandResult result =
+                fizeau("run --suites balancing -- -p policy=random,least-outstanding -p load=0.5 -p fault=slow");
+        assertThat(result.where("policy", "random").finding("SATURATED"))
+                .as(result.text())
+                .isPresent();
+        assertThat(result.where("policy", "least-outstanding").value("balancing:mean"))
+                .isPositive();
+        assertThat(result.secondary("balancing:expected")).isNaN();
+    }
+
+    private void checkLossyOpenLoop() throws Exception {
+        String command =
+                "run --suites openloop --transports tcp-nio --rates 20 --impair loss=10%%:delay=150ms -- -wi 0 -i 4 -r 4s -p maxExtension=0s%s";
+        CommandResult result = fizeau(command, "");
+        assertThat(result.value("p50")).isPositive();
+        assertThat(result.diagnosis().bottleneck()).isEqualTo(Bottleneck.LOSS);
+        assertThat(fizeau(command, " -p service=constant:100ms").finding("SATURATED"))
+                .isPresent();
+    }
+
+    private void checkLittlesLaw() throws Exception {
+        CommandResult result =
+                fizeau("run --suites ConnectionBenchmark.echoed --transports tcp-nio -- -p connections=10000");
+        assertBetween(result.value("throughput") * result.secondary("service") / 1e9, 9_500, 10_500);
+    }
+
+    private void checkClientWindow() throws Exception {
+        String command =
+                "run --suites ConsensusBenchmark.commits --transports tcp-nio+raft --impair delay=10ms%s -- -p window=64";
+        CommandResult result = fizeau(command, "");
+        assertBetween(result.value("throughput") * 0.04 / 64, 0.9, 1.02);
+        assertThat(result.diagnosis().bottleneck()).isEqualTo(Bottleneck.CLIENT_WINDOW);
+        assertThat(fizeau(command, ":rate=1mbit:queue=1m").diagnosis().bottleneck())
+                .isNotEqualTo(Bottleneck.CLIENT_WINDOW);
+    }
+
+    /** A QUIC server notices a close late, and must not delay the next connection until then. */
+    private void checkPromptAccept() throws Exception {
+        CommandResult result = fizeau("run --suites ConnectionBenchmark.setUp --transports quic --impair delay=20ms");
+        assertBetween(result.value("p50") / 40e6 - result.value("connection:roundTrips"), 0, 0.5);
+    }
+
+    private void checkRoundTrips(String spec) throws Exception {
+        CommandResult result = fizeau(
+                "run --suites ConnectionBenchmark.setUp --transports %s --impair delay=50ms --pcap -- -wi 0 -r 2s",
+                spec);
+        double roundTrips = result.secondary("connection:roundTrips");
+        try (DirectLoop library = new DirectLoop(home, "FirstResponse", PeersIT.netty(), keysProperty(), 0)) {
+            double expected = library.runOnce(BARE_LIBRARIES.get(spec), "round trips");
+            assertBetween(roundTrips, expected, expected);
+        }
+        // Each response starts the next connection.
+        Map<String, Double> startsMs = new LinkedHashMap<>();
+        CapturedPacket.read(result.folder()).forEach(packet -> startsMs.putIfAbsent(packet.flow(), packet.timeMs()));
+        List<Double> timesMs = List.copyOf(startsMs.values());
+        double captured = (timesMs.get(timesMs.size() - 1) - timesMs.get(timesMs.size() - 4)) / 3 / 100;
+        assertBetween(roundTrips, Math.floor(captured), Math.floor(captured));
+    }
+
+    private static String keysProperty() {
+        return "-Dkeys="
+                + KeyDirectory.openOrCreate(
+                                Transports.installed().resolve("tls-nio").settings())
+                        .path();
+    }
+
+    private void checkHandshake(String transport, int bytes) throws Exception {
+        try (DirectLoop loop = new DirectLoop(home, "HandshakeLoop", "", keysProperty(), 60);
+                Alternation alternation = new Alternation(loop, PeerLoad.ROUND_TRIP, bytes)) {
+            CommandResult result = fizeau(
+                    "run --suites ConnectionBenchmark.setUp --transports %s --sizes %s -- -i 10 -r 200ms %s",
+                    transport, bytes, alternation.jmhOption());
+            double expectedNs = Summary.of(alternation.finish().get(0).stream()
+                            .mapToDouble(PeerSample::value)
+                            .toArray())
+                    .median();
+            assertBetween(result.value("p50") / expectedNs, 0.75, 1.25);
+        }
+    }
+
+    /** A commit takes a round trip to the leader, and one from there to the farthest node of its nearest quorum. */
+    private void checkCommit(SplittableRandom random, String spec) throws Exception {
+        // Each node of Aeron Cluster has four polling threads.
+        int nodes = spec.endsWith("aeron-cluster") ? 3 : random.nextInt(3, 6);
+        int leader = random.nextInt(nodes);
+        int clientMs = random.nextInt(5, 31);
+        StringJoiner pairs = new StringJoiner(";");
+        List<Integer> followersMs = new ArrayList<>();
+        for (int from = 0; from < nodes; from++) {
+            for (int to = from + 1; to < nodes; to++) {
+                int delayMs = random.nextInt(5, 61);
+                pairs.add(from + "-" + to + '/' + delayMs + "ms");
+                if (from == leader || to == leader) {
+                    followersMs.add(delayMs);
+                }
+            }
+        }
+        followersMs.sort(null);
+        CommandResult result = fizeau(
+                "run --suites ConsensusBenchmark.commit --transports %s --impair delay=%sms:pairs=%s -- -p nodes=%s -p leader=%s",
+                spec, clientMs, pairs, nodes, leader);
+        assertBetween(result.value("p50") / 2e6 / (clientMs + followersMs.get(nodes / 2 - 1)), 0.9, 1.1);
+    }
+
+    /** The tool compresses each message's worth of a generated log as a file of its own. */
+    private void checkCompression(SplittableRandom random, String tool) throws Exception {
+        int bytes = (int) logUniform(random, 1_024, 60_000);
+        int[] words = random.ints((int) logUniform(random, 30, 3_000), 0, Integer.MAX_VALUE)
+                .toArray();
+        StringBuilder log = new StringBuilder();
+        while (log.length() < 64 * bytes) {
+            log.append("key=")
+                    .append(Integer.toString(words[random.nextInt(words.length)], 36))
+                    .append('\n');
+        }
+        Path directory = Files.createTempDirectory(home, "samples");
+        long compressedBytes = 0;
+        for (int i = 0; i < 64; i++) {
+            Path message = Files.writeString(directory.resolve("message"), log.substring(i * bytes, (i + 1) * bytes));
+            compressedBytes += new ProcessBuilder(tool, "-c", message.toString())
+                    .start()
+                    .getInputStream()
+                    .readAllBytes()
+                    .length;
+        }
+        CommandResult result = fizeau(
+                "run --suites compression --transports tcp-nio+%s --sizes %s --payload %s",
+                tool, bytes, Files.writeString(directory.resolve("log"), log));
+        assertBetween(result.value("compression:ratio") * compressedBytes / 64 / bytes, 0.9, 1.1);
+    }
+}
