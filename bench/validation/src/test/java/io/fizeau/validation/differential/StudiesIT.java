@@ -175,18 +175,19 @@ class StudiesIT extends DifferentialCases {
 
     private void checkRoundTrips(String spec) throws Exception {
         CommandResult result = fizeau(
-                "run --suites ConnectionBenchmark.setUp --transports %s --impair delay=50ms --pcap -- -wi 0 -r 2s",
+                "run --suites ConnectionBenchmark.setUp --transports %s --sizes 1000 --impair delay=50ms --pcap -- -wi 0 -r 2s",
                 spec);
         double roundTrips = result.secondary("connection:roundTrips");
         try (DirectLoop library = new DirectLoop(home, "FirstResponse", PeersIT.netty(), keysProperty(), 0)) {
             double expected = library.runOnce(BARE_LIBRARIES.get(spec), "round trips");
             assertBetween(roundTrips, expected, expected);
         }
-        // Each response starts the next connection.
-        Map<String, Double> startsMs = new LinkedHashMap<>();
-        CapturedPacket.read(result.folder()).forEach(packet -> startsMs.putIfAbsent(packet.flow(), packet.timeMs()));
-        List<Double> timesMs = List.copyOf(startsMs.values());
-        double captured = (timesMs.get(timesMs.size() - 1) - timesMs.get(timesMs.size() - 4)) / 3 / 100;
+        // The response is the last large packet. The capture has it as it enters the link, half a round trip before it arrives.
+List<CapturedPacket> packets = CapturedPacket.read(result.folder());
+CapturedPacket response = packets.stream().filter(packet -> packet.payloadBytes() >= 1000).reduce((earlier, later) -> later).orElseThrow();
+CapturedPacket first = packets.stream().filter(packet -> packet.flow().equals(response.flow())).findFirst().orElseThrow();
+assertThat(response.destination()).isEqualTo(first.source());
+double captured = (response.timeMs() - first.timeMs()) / 100 + 0.5;
         assertBetween(roundTrips, Math.floor(captured), Math.floor(captured));
     }
 
