@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -182,12 +181,19 @@ class StudiesIT extends DifferentialCases {
             double expected = library.runOnce(BARE_LIBRARIES.get(spec), "round trips");
             assertBetween(roundTrips, expected, expected);
         }
-        // The response is the last large packet. The capture has it as it enters the link, half a round trip before it arrives.
-List<CapturedPacket> packets = CapturedPacket.read(result.folder());
-CapturedPacket response = packets.stream().filter(packet -> packet.payloadBytes() >= 1000).reduce((earlier, later) -> later).orElseThrow();
-CapturedPacket first = packets.stream().filter(packet -> packet.flow().equals(response.flow())).findFirst().orElseThrow();
-assertThat(response.destination()).isEqualTo(first.source());
-double captured = (response.timeMs() - first.timeMs()) / 100 + 0.5;
+        // The response is the last large packet. The capture has it as it enters the link, half a round trip before it
+        // arrives.
+        List<CapturedPacket> packets = CapturedPacket.read(result.folder());
+        CapturedPacket response = packets.stream()
+                .filter(packet -> packet.payloadBytes() >= 1000)
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        CapturedPacket first = packets.stream()
+                .filter(packet -> packet.flow().equals(response.flow()))
+                .findFirst()
+                .orElseThrow();
+        assertThat(response.destination()).isEqualTo(first.source());
+        double captured = (response.timeMs() - first.timeMs()) / 100 + 0.5;
         assertBetween(roundTrips, Math.floor(captured), Math.floor(captured));
     }
 
