@@ -7,6 +7,9 @@ on:
   release:
     types: [published]
   workflow_dispatch:
+  schedule:
+    - cron: '17 2 * * *' # nightly: smoke
+    - cron: '47 3 * * 0' # weekly: all steps
 
 permissions:
   contents: read
@@ -28,14 +31,16 @@ jobs:
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
   release-steps:
-    if: github.event_name == 'release' || github.event_name == 'workflow_dispatch'
+    if: github.event_name == 'release' || github.event_name == 'workflow_dispatch' || github.event_name == 'schedule'
     runs-on: ubuntu-24.04
     outputs:
       steps: ${{ steps.list.outputs.steps }}
     steps:
       - uses: actions/checkout@v4
       - id: list
-        run: echo "steps=$(.ci/release --list | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
+        env:
+          LIST: ${{ github.event.schedule == '17 2 * * *' && 'echo smoke' || '.ci/release --list' }}
+        run: echo "steps=$($LIST | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
 
   release-checks:
     needs: release-steps

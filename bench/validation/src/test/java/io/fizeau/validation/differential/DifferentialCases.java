@@ -28,13 +28,16 @@ import org.opentest4j.TestAbortedException;
  * that fails is wrong. An aborted case is refused if Fizeau reports no usable value, and undecided if noise could hide an error of 25%.
  *
  * <p>The environment variable {@code FIZEAU_SEED} repeats a draw. {@code FIZEAU_CASE} selects cases by their names, separated
- * by commas; it may also name numbers beyond the default cases.
+ * by commas; it may also name numbers beyond the default cases. Its value {@code smoke} selects one drawn case, which fails only if it is wrong.
  */
 @Tag("alone")
 @Tag("differential")
 abstract class DifferentialCases {
     private static final long SEED =
             Long.parseLong(System.getenv().getOrDefault("FIZEAU_SEED", "" + new SplittableRandom().nextInt(1_000_000)));
+
+    private static final String SELECTION = System.getenv().getOrDefault("FIZEAU_CASE", "");
+    private static final boolean IS_SMOKE = SELECTION.equals("smoke");
 
     private static final int REFERENCE_RUNS = 5;
     private static final double MAX_HIDDEN_ERROR = 0.25;
@@ -73,7 +76,13 @@ abstract class DifferentialCases {
 
     @TestFactory
     Stream<DynamicTest> shouldAgreeWithTheReference() {
-        String selection = System.getenv().getOrDefault("FIZEAU_CASE", "");
+        String selection = IS_SMOKE
+                ? ""
+                        + (1
+                                + new SplittableRandom(SEED
+                                                + getClass().getSimpleName().hashCode())
+                                        .nextInt(drawnCaseCount()))
+                : SELECTION;
         Stream<String> names = selection.isEmpty()
                 ? Stream.concat(
                         fixedCases().keySet().stream().sorted(),
@@ -85,6 +94,9 @@ abstract class DifferentialCases {
     @AfterEach
     final void checkCounts() {
         System.out.printf("%n%s: %s%n", getClass().getSimpleName(), counts);
+        if (IS_SMOKE) {
+            return;
+        }
         assertThat(counts.getOrDefault(Outcome.UNDECIDED, 0))
                 .as("undecided cases, against the decided ones")
                 .isLessThanOrEqualTo(counts.getOrDefault(Outcome.RIGHT, 0) + counts.getOrDefault(Outcome.WRONG, 0));
@@ -104,7 +116,9 @@ abstract class DifferentialCases {
             }
         } catch (TestAbortedException e) {
             System.out.println("  " + e.getMessage());
-            assertThat(count(Outcome.REFUSED)).as("refused cases").isLessThanOrEqualTo(maxRefusedCount());
+            assertThat(count(Outcome.REFUSED))
+                    .as("refused cases")
+                    .isLessThanOrEqualTo(IS_SMOKE ? 1 : maxRefusedCount());
             throw e;
         } catch (AssertionError | Exception e) {
             System.out.println("  " + e.getMessage());
