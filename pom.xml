@@ -455,6 +455,10 @@
                   <exclude>META-INF/LICENSE*</exclude>
                   <exclude>META-INF/AL2.0</exclude>
                   <exclude>META-INF/LGPL2.1</exclude>
+                  <!-- Native code is needed only for Linux and macOS, on x86-64 and ARM64. -->
+                  <exclude>**/*.dll</exclude>
+                  <exclude>%regex[(.*/)?(aix|sunos|[a-z]+bsd)[-/].*[.](so|a)]</exclude>
+                  <exclude>%regex[(.*/)?linux[-/](x86|i386|arm|armel|(ppc|mips|loongarch|riscv|s390)[a-z0-9]*)/.*[.]so]</exclude>
                 </excludes>
               </filter>
             </filters>
