@@ -315,7 +315,8 @@ public record JmhArguments(
                 + measurementIterations() + " x " + measurementTime() + " measurement";
     }
 
-    private static TimeValue atLeast(final TimeValue time, final Duration min) {
+    /** Returns a time, or else a longer minimum in whole seconds. */
+    public static TimeValue atLeast(final TimeValue time, final Duration min) {
         return toDuration(time).compareTo(min) >= 0
                 ? time
                 : TimeValue.seconds(min.minusNanos(1).toSeconds() + 1);

@@ -3,31 +3,24 @@ package io.fizeau.bench.coordinator.plain;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.link.RunLink;
+import io.fizeau.bench.coordinator.run.HostInspector;
+import io.fizeau.bench.coordinator.run.Relaunch;
 import io.fizeau.bench.coordinator.runner.BundledPlugins;
 import io.fizeau.bench.coordinator.runner.Plugin;
 import io.fizeau.bench.jmh.LatencyProfiler;
-import io.fizeau.bench.jmh.ServerProfiler;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.PluginLoader;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.openjdk.jmh.Main;
-import org.openjdk.jmh.results.RunResult;
-import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
-import org.openjdk.jmh.runner.options.Options;
-import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
  * The entry point of {@code benchmarks.jar}. It takes JMH's options, accepts the names of suites, and enables
- * {@link LatencyProfiler}. It prints one table, unless an option asks for JMH's own output.
+ * {@link LatencyProfiler}. It prints one table, after JMH's own output if an option asks for that.
  */
 public final class BenchmarksMain {
     private static final int FAILED = 1;
@@ -39,17 +32,16 @@ public final class BenchmarksMain {
      * Lists or runs benchmarks. Exits with 1 if a row of the table failed, and with 2 if the arguments are invalid.
      *
      * @param args JMH's options, and the names of suites or JMH's regular expressions.
-     * @throws IOException if the results cannot be written.
      */
-    public static void main(final String[] args) throws IOException {
+    public static void main(final String[] args) {
         final int status = execute(List.of(args), System.out, System.err);
         if (status != 0) {
             System.exit(status);
         }
     }
 
-    /** Returns the exit status. JMH's own output always goes to {@code System.out}. */
-    static int execute(final List<String> args, final PrintStream out, final PrintStream err) throws IOException {
+    /** Returns the exit status. JMH's help always goes to {@code System.out}. */
+    static int execute(final List<String> args, final PrintStream out, final PrintStream err) {
         if (args.isEmpty()) {
             SuiteListing.introduction().forEach(out::println);
             return 0;
@@ -58,6 +50,9 @@ public final class BenchmarksMain {
             return dispatch(args, out, err);
         } catch (final CommandLineOptionException | TransportException e) {
             err.println("benchmarks.jar: " + e.getMessage());
+            return USAGE_ERROR;
+        } catch (final IOException e) {
+            err.println("benchmarks.jar: cannot write " + e.getMessage());
             return USAGE_ERROR;
         } catch (final RunnerException e) {
             err.println("benchmarks.jar: " + e.getMessage());
@@ -71,108 +66,79 @@ public final class BenchmarksMain {
 
     private static int dispatch(final List<String> args, final PrintStream out, final PrintStream err)
             throws CommandLineOptionException, IOException, RunnerException {
-        final CommandLineOptions options = parse(args);
+        final JmhCommandLine commandLine = JmhCommandLine.parse(args);
+        final CommandLineOptions options = commandLine.options();
         final boolean isNamed = !options.getIncludes().isEmpty();
-        if (options.shouldHelp() || options.shouldListProfilers() || options.shouldListResultFormats()) {
-            runJmh(args);
+        if (options.shouldHelp()) {
+            options.showHelp();
+            out.println("  --plugin <path>             Your transport or layer, as for 'fizeau run'.");
+        } else if (options.shouldListProfilers()) {
+            options.listProfilers();
+        } else if (options.shouldListResultFormats()) {
+            options.listResultFormats();
         } else if (options.shouldList() && !isNamed) {
             SuiteListing.suites().forEach(out::println);
         } else if (options.shouldList() || options.shouldListWithParams()) {
-            final List<String> names = isNamed ? options.getIncludes() : SuiteListing.labelsWithoutLink();
-            runJmh(JmhSelection.of(names, options).select(args));
+            final JmhSelection selection = select(commandLine);
+            selection.listing(options.shouldListWithParams()).forEach(out::println);
+            printSkipped(selection, err);
         } else if (!isNamed) {
             throw TransportException.badRequest("name a benchmark, such as roundtrip; -l lists them");
         } else {
-            options.getIncludes().forEach(JmhSelection::requireNoLink);
-            return measure(args, options, out, err);
+            return measure(args, commandLine, out, err);
         }
         return 0;
+    }
+
+    /** Installs the plug-ins, and plans the rows. */
+    private static JmhSelection select(final JmhCommandLine commandLine) {
+        final List<Plugin> userPlugins =
+                commandLine.plugins().stream().map(Plugin::find).toList();
+        final List<Plugin> bundledPlugins = BundledPlugins.requiredBy(
+                LaunchSettings.fromSystem().home(),
+                commandLine.params().getOrDefault(Params.TRANSPORT, List.of()),
+                userPlugins);
+        Plugin.install(
+                Stream.concat(userPlugins.stream(), bundledPlugins.stream()).toList());
+        final JmhSelection selection = JmhSelection.of(commandLine, HostInspector.local());
+        for (final Plugin plugin : userPlugins) {
+            if (selection.rows().stream().noneMatch(plugin::isUsedBy)) {
+                throw TransportException.badRequest("no row uses the plug-in " + plugin.path() + ": name one of "
+                        + plugin.providedNames() + " in -p transport");
+            }
+        }
+        return selection;
+    }
+
+    private static void printSkipped(final JmhSelection selection, final PrintStream err) {
+        selection.skipped().forEach(line -> err.println("Skipped " + line));
     }
 
     private static int measure(
-            final List<String> args, final CommandLineOptions options, final PrintStream out, final PrintStream err)
-            throws CommandLineOptionException, IOException, RunnerException {
-        final List<Plugin> plugins = BundledPlugins.requiredBy(
-                LaunchSettings.fromSystem().home(),
-                options.getParameter(Params.TRANSPORT).orElse(List.of()),
-                List.of());
-        if (!plugins.isEmpty()) {
-            Plugin.install(plugins);
-        }
-        final JmhSelection selection = JmhSelection.of(options.getIncludes(), options);
-        final List<String> jmhArgs = new ArrayList<>(selection.select(args));
-        jmhArgs.addAll(selection.defaultArguments());
-        if (args.stream().noneMatch(arg -> arg.startsWith(LatencyProfiler.class.getName()))) {
-            jmhArgs.addAll(List.of("-prof", LatencyProfiler.class.getName()));
-        }
+            final List<String> args, final JmhCommandLine commandLine, final PrintStream out, final PrintStream err)
+            throws IOException, RunnerException {
+        final JmhSelection selection = select(commandLine);
         final Optional<JmhLink> link = JmhLink.of(selection.rows());
-        if (link.isEmpty()) {
-            return run(selection, jmhArgs, options, out, err);
-        }
-        if (link.get().needsNamespace()) {
+        if (link.filter(JmhLink::needsNamespace).isPresent()
+                || selection.plans().stream()
+                        .flatMap(plan -> plan.transports().stream())
+                        .anyMatch(Relaunch::needsNamespace)) {
             return JmhLink.relaunch(args);
         }
-        jmhArgs.addAll(List.of("-prof", LinkProfiler.class.getName()));
-        final RunLink openLink = link.get().open();
-        try (openLink) {
-            return run(selection, jmhArgs, options, out, err);
+        printSkipped(selection, err);
+        final List<JmhRow> rows = selection.plans().stream()
+                .flatMap(plan -> JmhRow.of(plan, commandLine).stream())
+                .toList();
+        final Optional<RunLink> openLink = link.map(JmhLink::open);
+        try {
+            final int failedCount = new JmhRun(commandLine, rows).run(out, err);
+            if (failedCount > 0) {
+                err.println("benchmarks.jar: " + failedCount + " of " + rows.size()
+                        + " rows failed; -v NORMAL prints the stack traces");
+            }
+            return failedCount > 0 ? FAILED : 0;
+        } finally {
+            openLink.ifPresent(RunLink::close);
         }
-    }
-
-    private static int run(
-            final JmhSelection selection,
-            final List<String> jmhArgs,
-            final CommandLineOptions options,
-            final PrintStream out,
-            final PrintStream err)
-            throws CommandLineOptionException, IOException, RunnerException {
-        selection.describe().forEach(err::println);
-        if (needsJmhOutput(options)) {
-            new Runner(withPlugins(parse(jmhArgs))).run();
-            return 0;
-        }
-        jmhArgs.addAll(List.of("-prof", ServerProfiler.class.getName()));
-        final RowProgressFormat progress = new RowProgressFormat(selection, err);
-        final Collection<RunResult> results = new Runner(withPlugins(parse(jmhArgs)), progress).run();
-        if (!results.isEmpty()) {
-            JmhResultTable.lines(results).forEach(out::println);
-        }
-        final int failedCount = progress.startedCount() - results.size();
-        if (failedCount > 0) {
-            err.println("benchmarks.jar: " + failedCount + " of " + progress.startedCount()
-                    + " rows failed; -v NORMAL prints the stack traces");
-            return FAILED;
-        }
-        return 0;
-    }
-
-    /** Adds the JVM options with which the forks find the installed plug-ins. */
-    private static Options withPlugins(final Options options) {
-        final List<String> jvmArgs = new ArrayList<>(PluginLoader.jvmArguments());
-        if (jvmArgs.isEmpty()) {
-            return options;
-        }
-        jvmArgs.addAll(options.getJvmArgsPrepend().orElse(List.of()));
-        return new OptionsBuilder()
-                .parent(options)
-                .jvmArgsPrepend(jvmArgs.toArray(String[]::new))
-                .build();
-    }
-
-    /** Returns whether an option configures JMH's output, or asks for results that the table lacks. */
-    private static boolean needsJmhOutput(final CommandLineOptions options) {
-        return options.verbosity().hasValue()
-                || options.getOutput().hasValue()
-                || options.getTimeUnit().hasValue()
-                || !options.getProfilers().isEmpty()
-                || !options.getBenchModes().isEmpty();
-    }
-
-    private static CommandLineOptions parse(final List<String> args) throws CommandLineOptionException {
-        return new CommandLineOptions(args.toArray(String[]::new));
-    }
-
-    private static void runJmh(final List<String> args) throws IOException {
-        Main.main(args.toArray(String[]::new));
     }
 }

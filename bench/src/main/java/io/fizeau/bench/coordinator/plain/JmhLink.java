@@ -22,9 +22,7 @@ record JmhLink(LinkRequirements requirements, LinkKind kind) {
      */
     static Optional<JmhLink> of(final List<PlannedRow> rows) {
         final LinkRequirements requirements = new LinkRequirements(rows, false);
-        if (rows.stream().noneMatch(row -> requirements.trialImpairment(row).needsLink())) {
-            return Optional.empty();
-        }
+
         return requirements.choose("", LinkKind::availability).map(kind -> new JmhLink(requirements, kind));
     }
 

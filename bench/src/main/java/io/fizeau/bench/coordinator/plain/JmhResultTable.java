@@ -9,6 +9,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.validity.Validity;
@@ -24,6 +25,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
@@ -51,25 +53,46 @@ final class JmhResultTable {
     static List<String> lines(final Collection<RunResult> results) throws IOException {
         final Path file = Files.createTempFile("fizeau-jmh", ".json");
         try {
-            ResultFormatFactory.getInstance(ResultFormatType.JSON, file.toString())
-                    .writeOut(results);
-            return lines(RunReader.read(file));
+            final List<String> lines = new ArrayList<>();
+            for (final Mode mode : Mode.values()) {
+                final List<RunResult> ofMode = results.stream()
+                        .filter(result -> result.getParams().getMode() == mode)
+                        .toList();
+                if (!ofMode.isEmpty()) {
+                    ResultFormatFactory.getInstance(ResultFormatType.JSON, file.toString())
+                            .writeOut(ofMode);
+                    lines.addAll(lines(RunReader.read(file)));
+                }
+            }
+            lines.add("");
+            if (results.stream()
+                    .anyMatch(result -> result.getSecondaryResults().containsKey(Metrics.JVM_ALLOCATION.id()))) {
+                lines.add(
+                        "gc.alloc.rate.norm: the client's whole JVM, with JMH and histograms. alloc/msg: the message path.");
+            }
+            lines.add("JMH runs the rows one after another. For confidence intervals and verdicts, use 'fizeau run'.");
+            return lines;
         } finally {
             Files.delete(file);
         }
     }
 
     /** Returns a table for each benchmark of a run. */
-    static List<String> lines(final Run run) {
+    private static List<String> lines(final Run run) {
         final Map<String, List<Row>> rowsByBenchmark = run.rows().stream()
                 .collect(Collectors.groupingBy(row -> row.key().benchmark(), LinkedHashMap::new, Collectors.toList()));
         final List<String> lines = new ArrayList<>();
         for (final List<Row> rows : rowsByBenchmark.values()) {
-            lines.add("");
-            lines.addAll(new JmhResultTable(run, rows).lines());
+            // In another mode than its own, a rate has only JMH's score.
+            if (RowMetrics.value(
+                                    rows.get(0),
+                                    RowMetrics.primaryMetrics(rows.get(0)).get(0))
+                            .isPresent()
+                    || rows.get(0).mode().equals(Mode.Throughput.shortLabel())) {
+                lines.add("");
+                lines.addAll(new JmhResultTable(run, rows).lines());
+            }
         }
-        lines.add("");
-        lines.add("JMH runs the rows one after another. For confidence intervals and verdicts, use 'fizeau run'.");
         return lines;
     }
 

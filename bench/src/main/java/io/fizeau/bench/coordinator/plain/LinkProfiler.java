@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.plain;
 import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.jmh.IntervalResult;
 import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.transports.link.LinkReport;
@@ -18,7 +19,6 @@ import org.openjdk.jmh.profile.ExternalProfiler;
 import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.Result;
-import org.openjdk.jmh.results.ScalarResult;
 
 /**
  * A JMH profiler that configures the emulated link for each fork of {@code benchmarks.jar}. JMH creates one for each row, so the
@@ -62,7 +62,7 @@ public final class LinkProfiler implements ExternalProfiler {
         if (isFaulty) {
             System.err.println("benchmarks.jar: emulated link: " + verdict);
         }
-        return List.of(new ScalarResult(
+        return List.of(new IntervalResult(
                 LinkLoad.FAULTY_FORKS.id(), isFaulty ? 1 : 0, LinkLoad.FAULTY_FORKS.unit(), AggregationPolicy.SUM));
     }
 

@@ -36,11 +36,6 @@ final class SuiteListing {
         return lines;
     }
 
-    /** Returns the listed suites that plain JMH can run. */
-    static List<String> labelsWithoutLink() {
-        return labels(false);
-    }
-
     private static String line(final String label, final Map<String, String> summaries) {
         return String.format(Locale.ROOT, "  %-12s %s", label, summaries.get(label));
     }

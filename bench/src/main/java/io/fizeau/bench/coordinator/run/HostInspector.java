@@ -18,18 +18,29 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Collects the {@link HostCapabilities} of a run. Thread-safe. */
-final class HostInspector {
+public final class HostInspector {
     /** Each check of an emulator creates network namespaces, so a process makes it only once. */
     private static final Map<String, Availability> AVAILABILITY_BY_LINK = new ConcurrentHashMap<>();
 
     private HostInspector() {}
 
-    static HostCapabilities inspect(final Experiment experiment, final DispatchSettings dispatch) {
-        final String file = experiment.get(SERVER_MANIFEST);
+    /** Returns the capabilities of this host alone. They are probed on first use. */
+    public static HostCapabilities local() {
+        return of(List.of(), "");
+    }
+
+    private static HostCapabilities of(final List<String> hostManifests, final String serverManifest) {
         return new HostCapabilities(
                 HostInspector::availability,
                 () -> NetworkNamespace.isInside() ? Availability.available() : NetworkNamespace.availability(),
                 JobControl::isAvailable,
+                hostManifests,
+                serverManifest);
+    }
+
+    static HostCapabilities inspect(final Experiment experiment, final DispatchSettings dispatch) {
+        final String file = experiment.get(SERVER_MANIFEST);
+        return of(
                 dispatch.controlSocket()
                         .map(socket -> new LinkClient(socket).hosts())
                         .orElse(List.of()),

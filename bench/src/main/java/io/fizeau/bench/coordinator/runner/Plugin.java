@@ -139,7 +139,7 @@ public record Plugin(String path, List<Path> classPath, Map<String, BenchmarkLis
     }
 
     /** Returns whether a row uses one of this plug-in's benchmarks, transports or layers. */
-    boolean isUsedBy(final PlannedRow row) {
+    public boolean isUsedBy(final PlannedRow row) {
         if (benchmarks.containsKey(row.benchmark())) {
             return true;
         }

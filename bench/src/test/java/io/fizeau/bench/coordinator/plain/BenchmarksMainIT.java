@@ -1,8 +1,10 @@
 package io.fizeau.bench.coordinator.plain;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.HostRequirements;
+import io.fizeau.bench.coordinator.cli.DryRun;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.RowMetrics;
@@ -14,7 +16,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +30,50 @@ import org.junit.jupiter.api.io.TempDir;
 class BenchmarksMainIT {
     private static final Path JAR = Path.of("target/benchmarks.jar").toAbsolutePath();
     private static final String SHORT = " -f 1 -wi 0 -i 1 -r 200ms";
+
+    /** A value for each option of JMH that the jar accepts, and what its output then contains. */
+    private static final Map<String, String> EFFECTS = Map.ofEntries(
+            entry("-i 2", "Measurement: 2 iterations"),
+            entry("-r 110ms", "110 ms each"),
+            entry("-wi 1", "Warmup: 1 iterations"),
+            entry("-w 120ms", "120 ms each"),
+            entry("-to 77s", "Timeout: 77 s"),
+            entry("-bm thrpt", "thrpt"),
+            entry("-tu ms", "ops/ms"),
+            entry("-gc true", "System.gc()"),
+            entry("-foe true", "Result"),
+            entry("-v EXTRA", "Forking using command"),
+            entry("-f 1", "# Fork: 1 of 1"),
+            entry("-wf 1", "# Warmup Fork"),
+            entry("-o log.txt", "Round trip, 32 B"),
+            entry("-rf scsv", "\"Benchmark\";"),
+            entry("-rff result.txt", "service:p50"),
+            entry("-prof comp", "compiler.time"),
+            entry("-jvm " + System.getProperty("java.home") + "/bin/../bin/java", "bin/../bin/java"),
+            entry("-jvmArgs -Xmx300m", "-Xmx300m"),
+            entry("-jvmArgsAppend -Xlog:gc", "Using Serial"),
+            entry("-jvmArgsPrepend -Dmine=1", "-Dmine=1"),
+            entry("-e openloop", "Measuring 1 row"),
+            entry("-p transport=inproc", "transport = inproc"));
+
+    private static final Map<String, String> LISTINGS =
+            Map.of("-l", "openloop", "-lp", "param", "-lrf", "json", "-lprof", "stack", "-h", "--plugin");
+    private static final List<String> REFUSED =
+            List.of("-t 2", "-tg 1,1", "-opi 2", "-bs 2", "-wbs 2", "-wm BULK", "-wmb closed", "-si false");
+    private static final List<String> FOR_FIZEAU_RUN = List.of(
+            "-p",
+            "-i",
+            "-r",
+            "-wi",
+            "-w",
+            "-to",
+            "-prof",
+            "-gc",
+            "-si",
+            "-jvm",
+            "-jvmArgs",
+            "-jvmArgsAppend",
+            "-jvmArgsPrepend");
 
     @TempDir
     Path directory;
@@ -49,12 +99,10 @@ class BenchmarksMainIT {
     @Test
     void shouldDropColumnsThatDoNotFitAndReportAFailedRow() throws IOException, InterruptedException {
         String spec = "tcp-nio?sendBuffer=262144&receiveBuffer=262144";
-        try (FizeauProcess jar = start("openloop -p rate=1k -p transport=unknown," + spec + SHORT)) {
+        try (FizeauProcess jar = start("openloop -p rate=1k -p transport=aeron-ipc?dir=/proc/absent," + spec + SHORT)) {
             assertThat(jar.exitStatus()).isEqualTo(1);
 
-            assertThat(jar.err())
-                    .contains("unknown transport 'unknown'", "1 of 2 rows failed")
-                    .doesNotContain("\tat ");
+            assertThat(jar.err()).contains("/proc/absent", "1 of 2 rows failed").doesNotContain("\tat ");
             assertThat(jar.out()).contains(spec, "p99");
             assertThat(jar.out().lines()).allMatch(line -> line.length() <= 100);
         }
@@ -93,7 +141,61 @@ class BenchmarksMainIT {
         try (FizeauProcess jar = start("roundtrip -p transport=inproc -prof gc" + SHORT)) {
             assertThat(jar.exitStatus()).as(jar::err).isZero();
 
-            assertThat(jar.out()).contains("closed:gc.alloc.rate.norm", "closed:service:p50");
+            assertThat(jar.out())
+                    .contains("closed:gc.alloc.rate.norm", "Round trip, 32 B")
+                    .doesNotContain("service:", "client:", "server:");
+            assertThat(jar.out().substring(jar.out().indexOf("\nBenchmark ")).lines())
+                    .hasSizeLessThan(30);
+        }
+    }
+
+    @Test
+    void shouldApplyOrRefuseEveryOptionOfJmh() throws IOException, InterruptedException {
+        List<String> all = Stream.of(EFFECTS.keySet(), LISTINGS.keySet(), REFUSED)
+                .flatMap(Collection::stream)
+                .map(words -> words.split(" ", -1)[0])
+                .toList();
+        assertThat(Pattern.compile("(?m)^  (-\\w+)")
+                        .matcher(output("-h", 0))
+                        .results()
+                        .map(match -> match.group(1)))
+                .containsExactlyInAnyOrderElementsOf(all);
+
+        assertThat(output("roundtrip openloop " + String.join(" ", EFFECTS.keySet()), 0)
+                        + Files.readString(directory.resolve("log.txt"))
+                        + Files.readString(directory.resolve("result.txt")))
+                .contains(EFFECTS.values());
+        for (String option : LISTINGS.keySet()) {
+            assertThat(output(option, 0)).contains(LISTINGS.get(option));
+        }
+        for (String option : REFUSED) {
+            assertThat(output("roundtrip " + option, 2))
+                    .contains("is not supported")
+                    .hasLineCount(1);
+        }
+        for (String option : all) {
+            if (!FOR_FIZEAU_RUN.contains(option)) {
+                assertThat(DryRun.of(directory, "run", "--", option, "2").error())
+                        .contains(option + " is not supported");
+            }
+        }
+    }
+
+    private String output(String arguments, int status) throws IOException, InterruptedException {
+        try (FizeauProcess jar = start(arguments)) {
+            assertThat(jar.exitStatus()).as(jar::err).isEqualTo(status);
+            return jar.out() + jar.err();
+        }
+    }
+
+    @Test
+    void shouldMeasureAUsersPlugin() throws IOException, InterruptedException {
+        Path copy = Files.copy(JAR, directory.resolve("benchmarks.jar")); // finds no bundled plug-in
+        Path plugin = Path.of("../transports/plugins/netty/target/plugin").toRealPath();
+
+        try (FizeauProcess jar = start(copy, "roundtrip --plugin " + plugin + " -p transport=netty" + SHORT)) {
+            assertThat(jar.exitStatus()).as(jar::err).isZero();
+            assertThat(jar.out()).containsPattern("\nnetty +~?[\\d.]+ [mu]s");
         }
     }
 
@@ -127,7 +229,7 @@ class BenchmarksMainIT {
                 start(copy, "roundtrip -p transport=http2 -v NORMAL -jvmArgsPrepend -Dmine=1" + SHORT)) {
             assertThat(jar.exitStatus()).as(jar::err).isZero();
 
-            assertThat(jar.out()).contains("-Dmine=1", "closed:service:p50");
+            assertThat(jar.out()).contains("-Dmine=1", "Round trip, 32 B");
         }
     }
 

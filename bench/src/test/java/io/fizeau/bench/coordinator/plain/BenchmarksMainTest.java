@@ -3,22 +3,22 @@ package io.fizeau.bench.coordinator.plain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.coordinator.plan.HostCapabilities;
+import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.BuiltInSuites;
 import io.fizeau.bench.suite.Suite;
+import io.fizeau.core.transport.Availability;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.openjdk.jmh.runner.BenchmarkList;
-import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.format.OutputFormat;
-import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
-import org.openjdk.jmh.runner.options.CommandLineOptions;
-import org.openjdk.jmh.runner.options.VerboseMode;
+import org.openjdk.jmh.runner.options.Options;
 
 class BenchmarksMainTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -52,7 +52,6 @@ class BenchmarksMainTest {
                         .map(Suite::label)
                         .distinct()
                         .toList());
-        assertThat(SuiteListing.labelsWithoutLink()).contains("roundtrip").doesNotContain("recovery");
     }
 
     @ParameterizedTest
@@ -64,6 +63,10 @@ class BenchmarksMainTest {
                 "(                      | is no regular expression",
                 "roundtrip -e closed    | -e excludes all",
                 "roundtrip -f many      | many",
+                "roundtrip -t 2         | use the suite connections",
+                "roundtrip -ptransprot=udp | Did you mean 'transport'?",
+                "roundtrip -p transport=absent | unknown transport 'absent'",
+                "roundtrip -rff /absent/r.csv | cannot write",
                 "recovery               | fizeau run --suites recovery"
             })
     void shouldRejectWithoutMeasuring(String arguments, String message) throws IOException {
@@ -83,53 +86,75 @@ class BenchmarksMainTest {
                 "SecurityBenchmark -e oneWay  | SecurityBenchmark.closed",
                 "security -e oneWay OpenLoopB | SecurityBenchmark.closed OpenLoopBenchmark.offered"
             })
-    void shouldMakeJmhSelectSuitesAndRegularExpressions(String arguments, String benchmarks)
+    void shouldSelectSuitesAndRegularExpressions(String arguments, String benchmarks)
             throws CommandLineOptionException {
-        CommandLineOptions options = new CommandLineOptions(
-                selection(arguments).select(List.of(arguments.split(" "))).toArray(String[]::new));
-        OutputFormat silent =
-                OutputFormatFactory.createFormatInstance(new PrintStream(out, true, UTF_8), VerboseMode.SILENT);
-
-        assertThat(BenchmarkList.defaultList().find(silent, options.getIncludes(), options.getExcludes()))
-                .extracting(BenchmarkListEntry::getUsername)
+        assertThat(selection(arguments).rows().stream()
+                        .map(PlannedRow::benchmark)
+                        .distinct())
                 .map(name -> name.replace("io.fizeau.bench.suite.", ""))
                 .containsExactlyInAnyOrder(benchmarks.split(" "));
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "roundtrip                                        | -p messageBytes=32 | 5 rows, for at least 80 s",
-                "roundtrip -p messageBytes=64,128 -f 1 -wi 0 -i 2 | ''                 | 10 rows, for at least 20 s",
-                "roundtrip security -p transport=tls-nio          | ''                 | 9 rows, for at least 144 s"
-            })
-    void shouldMeasureOneSizeUnlessSizesAreGivenOrDiffer(String arguments, String defaults, String announcement)
-            throws CommandLineOptionException {
-        JmhSelection selection = selection(arguments);
+    @Test
+    void shouldPlanOrSkipEveryBenchmark() throws CommandLineOptionException {
+        JmhSelection selection = selection(".");
 
-        assertThat(String.join(" ", selection.defaultArguments())).isEqualTo(defaults);
-        assertThat(selection.describe().get(0)).contains(announcement);
+        for (Suite suite : BuiltInSuites.all()) {
+            assertThat(selection.rows().stream()
+                            .map(PlannedRow::benchmark)
+                            .anyMatch(suite.descriptor()::containsBenchmark))
+                    .as("%s", suite)
+                    .isEqualTo(!suite.linkUse().isRequired());
+        }
+        assertThat(selection.skipped()).anyMatch(line -> line.contains("fizeau run --suites recovery"));
+    }
+
+    @Test
+    void shouldHaveTheDefaultsOfFizeauRunOverALink() throws CommandLineOptionException {
+        assertThat(selection("openloop -p impair=delay=1ms").rows())
+                .allMatch(row -> "500".equals(row.params().get("rate")))
+                .map(PlannedRow::name)
+                .containsExactly("tcp-nio", "aeron-udp");
+        assertThat(firstRow("throughput -p impair=delay=1ms")
+                        .getOperationsPerInvocation()
+                        .get())
+                .isOne();
+        assertThat(firstRow("throughput -p impair=none")
+                        .getOperationsPerInvocation()
+                        .hasValue())
+                .isFalse();
+    }
+
+    @Test
+    void shouldReplaceOnlyTheConflictingJvmOptions() throws CommandLineOptionException {
+        assertThat(firstRow("roundtrip -jvmArgs -Xmx1g -jvmArgsAppend -XX:+UseG1GC")
+                        .getJvmArgs()
+                        .get())
+                .contains(BenchmarkJvm.ADD_OPENS, "-Xmx1g", "-XX:+UseG1GC")
+                .doesNotContain(BenchmarkJvm.HEAP_MAX, BenchmarkJvm.COLLECTOR);
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "roundtrip -p impair=none                              | ''",
-                "roundtrip -p impair=delay=1ms                         | -p transport=tcp-blocking,tcp-nio,aeron-udp",
-                "throughput -p impair=delay=1ms -p transport=udp       | -opi 1",
-                "throughput security -p impair=loss=1% -p transport=udp | -opi 1",
-                "throughput connections -p impair=loss=1% -p transport=udp | ''"
-            })
-    void shouldAdaptTheDefaultsToAnImpairedLink(String arguments, String defaults) throws CommandLineOptionException {
-        assertThat(String.join(" ", selection(arguments + " -p messageBytes=64").defaultArguments()))
-                .isEqualTo(defaults);
+    @CsvSource({
+        "roundtrip -bm thrpt, SECONDS",
+        "throughput -bm avgt, NANOSECONDS",
+        "roundtrip -bm thrpt -tu ms, MILLISECONDS"
+    })
+    void shouldChooseAUnitThatSuitsTheMode(String arguments, TimeUnit unit) throws CommandLineOptionException {
+        assertThat(firstRow(arguments).getTimeUnit().get()).isEqualTo(unit);
+    }
+
+    private static Options firstRow(String arguments) throws CommandLineOptionException {
+        return JmhRow.of(selection(arguments).plans().get(0), JmhCommandLine.parse(List.of(arguments.split(" "))))
+                .get(0)
+                .options();
     }
 
     private static JmhSelection selection(String arguments) throws CommandLineOptionException {
-        CommandLineOptions options = new CommandLineOptions(arguments.split(" "));
-        return JmhSelection.of(options.getIncludes(), options);
+        return JmhSelection.of(
+                JmhCommandLine.parse(List.of(arguments.split(" "))),
+                new HostCapabilities(
+                        link -> Availability.available(), Availability::available, () -> true, List.of(), ""));
     }
 
     private int execute(String... arguments) throws IOException {

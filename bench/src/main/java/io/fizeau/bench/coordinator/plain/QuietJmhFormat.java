@@ -1,10 +1,7 @@
 package io.fizeau.bench.coordinator.plain;
 
-import io.fizeau.results.run.RowKey;
 import java.io.PrintStream;
 import java.util.Collection;
-import java.util.Map;
-import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -13,36 +10,21 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.format.OutputFormat;
 
-/** A JMH output format that prints one line per row, JMH's warnings, its errors without stack traces, and what the forks print. */
-final class RowProgressFormat implements OutputFormat {
+/** A JMH output format that prints only JMH's warnings, its errors without stack traces, and what the forks print. */
+final class QuietJmhFormat implements OutputFormat {
     private static final String COMMENT = "# ";
     private static final String WARNING = "# ***";
     private static final Pattern STACK_FRAME = Pattern.compile("\t+(at|[.]{3}) ");
 
-    private final JmhSelection selection;
     private final PrintStream err;
     private final StringBuilder unfinishedLine = new StringBuilder();
-    private int startedCount; // written by the thread that runs JMH
 
-    RowProgressFormat(final JmhSelection selection, final PrintStream err) {
-        this.selection = selection;
+    QuietJmhFormat(final PrintStream err) {
         this.err = err;
     }
 
-    /** Returns the number of rows that JMH has started. */
-    int startedCount() {
-        return startedCount;
-    }
-
     @Override
-    public void startBenchmark(final BenchmarkParams params) {
-        startedCount++;
-        final StringJoiner line = new StringJoiner(" ");
-        line.add("[" + startedCount + '/' + selection.rows().size() + ']');
-        line.add(new RowKey(params.getBenchmark(), Map.of()).simpleName());
-        selection.varyingParams(params.getBenchmark()).forEach(name -> line.add(name + '=' + params.getParam(name)));
-        err.println(line);
-    }
+    public void startBenchmark(final BenchmarkParams params) {}
 
     @Override
     public void println(final String text) {

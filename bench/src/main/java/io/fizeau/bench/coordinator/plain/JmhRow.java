@@ -1,0 +1,123 @@
+package io.fizeau.bench.coordinator.plain;
+
+import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.plan.LinkRequirements;
+import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.jmh.EventLoopExecutor;
+import io.fizeau.bench.jmh.LatencyProfiler;
+import io.fizeau.bench.jmh.ServerProfiler;
+import io.fizeau.bench.suite.BenchmarkEntries;
+import io.fizeau.bench.suite.IterationTimes;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
+import io.fizeau.core.registry.PluginLoader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Defaults;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.TimeValue;
+
+/** A row in one of JMH's modes, with the options that run all its forks. Immutable. */
+record JmhRow(PlannedRow row, Options options) {
+    /** Returns the rows of a plan. What the user has not set comes from the annotations, with the times that a link or a queue needs. */
+    static List<JmhRow> of(final SuitePlan plan, final JmhCommandLine commandLine) {
+        final List<JmhRow> rows = new ArrayList<>();
+        final Collection<Mode> modes = commandLine.options().getBenchModes();
+        for (final PlannedRow row : plan.rows()) {
+            final BenchmarkListEntry entry =
+                    Objects.requireNonNull(BenchmarkEntries.installed().get(row.benchmark()));
+            for (final Mode mode : modes.isEmpty() ? List.of(entry.getMode()) : modes) {
+                final ChainedOptionsBuilder options = iterations(
+                                commandLine.shared(), entry, plan.jmh(row).minTimes())
+                        .include('^' + Pattern.quote(row.benchmark()) + '$')
+                        .mode(mode)
+                        .jvmArgsPrepend(pluginArguments(plan, row))
+                        .jvmArgs(BenchmarkJvm.override(
+                                        List.copyOf(entry.getJvmArgs().orElse(List.of())), commandLine.jvmArgs())
+                                .toArray(String[]::new))
+                        .jvmArgsAppend();
+                if (mode != entry.getMode()) {
+                    options.timeUnit(commandLine
+                            .options()
+                            .getTimeUnit()
+                            .orElse(mode == Mode.Throughput ? TimeUnit.SECONDS : TimeUnit.NANOSECONDS));
+                }
+                if (TransportSuites.isStream(Suites.forPlanning(row.benchmark()))
+                        && row.params().containsKey(Params.IMPAIR)) {
+                    options.operationsPerInvocation(1);
+                }
+                row.params().forEach(options::param);
+                addProfilers(options, commandLine.options(), new LinkRequirements(plan.rows(), false).usesLink(row));
+                rows.add(new JmhRow(row, options.build()));
+            }
+        }
+        return rows;
+    }
+
+    private static ChainedOptionsBuilder iterations(
+            final Options user, final BenchmarkListEntry entry, final IterationTimes minTimes) {
+        return new OptionsBuilder()
+                .parent(user)
+                .forks(user.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)))
+                .warmupIterations(user.getWarmupIterations()
+                        .orElse(entry.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS)))
+                .measurementIterations(user.getMeasurementIterations()
+                        .orElse(entry.getMeasurementIterations().orElse(Defaults.MEASUREMENT_ITERATIONS)))
+                .warmupTime(user.getWarmupTime()
+                        .orElse(JmhArguments.atLeast(
+                                entry.getWarmupTime().orElse(Defaults.WARMUP_TIME), minTimes.warmUp())))
+                .measurementTime(user.getMeasurementTime()
+                        .orElse(JmhArguments.atLeast(
+                                entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME), minTimes.measurement())));
+    }
+
+    private static String[] pluginArguments(final SuitePlan plan, final PlannedRow row) {
+        final List<String> arguments = new ArrayList<>(PluginLoader.jvmArguments());
+        if (row.params().containsKey(Params.TRANSPORT)
+                && plan.transport(row).guarantees().ioModel().isThreadConfined()) {
+            arguments.addAll(EventLoopExecutor.jvmArguments(TransportRows.transport(row)));
+        }
+        return arguments.toArray(String[]::new);
+    }
+
+    private static void addProfilers(final ChainedOptionsBuilder options, final Options user, final boolean usesLink) {
+        for (final String name : List.of(ServerProfiler.class.getName(), LatencyProfiler.class.getName())) {
+            if (user.getProfilers().stream()
+                    .noneMatch(profiler -> profiler.getKlass().equals(name))) {
+                options.addProfiler(name);
+            }
+        }
+        if (usesLink) {
+            options.addProfiler(LinkProfiler.class);
+        }
+    }
+
+    /** Returns the time of all iterations. */
+    Duration minTime() {
+        return times(
+                        options.getWarmupIterations().get(),
+                        options.getWarmupTime().get())
+                .plus(times(
+                        options.getMeasurementIterations().get(),
+                        options.getMeasurementTime().get()))
+                .multipliedBy((long) Math.max(1, options.getForkCount().get())
+                        + options.getWarmupForkCount().orElse(0));
+    }
+
+    private static Duration times(final int count, final TimeValue time) {
+        return Duration.ofMillis(count * time.convertTo(TimeUnit.MILLISECONDS));
+    }
+}
