@@ -3,6 +3,7 @@ package io.fizeau.bench.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.registry.Transports;
@@ -28,6 +29,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ServerThreadTest {
     private static final int POLLS_BEFORE_CLOSE = 5;
+    private static final int POLLS_BEFORE_BEGIN = 3;
 
     @Test
     void shouldReturnToTheNodeAsSoonAsTheOnlyConnectionCloses() throws InterruptedException {
@@ -45,6 +48,9 @@ class ServerThreadTest {
                 new ServerSettings(OptionalInt.empty(), CpuSet.of(0), IdleMode.YIELD))) {
             assertThat(stub.polledAfterClose.await(30, TimeUnit.SECONDS)).isTrue();
             assertThat(stub.connectionPolls).isEqualTo(POLLS_BEFORE_CLOSE);
+            assertThat(stub.connectionPollsBeforeBegin)
+                    .as("polls that would delay the next accept")
+                    .isZero();
             assertThat(server.isAlive()).isTrue();
         }
     }
@@ -53,6 +59,7 @@ class ServerThreadTest {
     private static final class ClosingTransport implements Transport {
         private final CountDownLatch polledAfterClose = new CountDownLatch(1);
         private volatile int connectionPolls;
+        private volatile int connectionPollsBeforeBegin = -1;
 
         @Override
         public String name() {
@@ -94,6 +101,7 @@ class ServerThreadTest {
         private final ClosingTransport stub;
         private @Nullable ConnectionHandler handler;
         private @Nullable ClosingConnection connection;
+        private int pollCount;
 
         ClosingNode(final ClosingTransport stub) {
             this.stub = stub;
@@ -117,6 +125,12 @@ class ServerThreadTest {
                 connection = new ClosingConnection(stub, connectionHandler);
                 connectionHandler.onOpen(connection);
                 return 1;
+            }
+            if (++pollCount == POLLS_BEFORE_BEGIN) {
+                stub.connectionPollsBeforeBegin = stub.connectionPolls;
+                final UnsafeBuffer begin = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
+                ControlFrame.writeBegin(begin, 1, 1, 1, 0, 64, 0);
+                connectionHandler.onMessage(connection, begin, 0, begin.capacity());
             }
             if (connection.state() == ConnectionState.CLOSED) {
                 stub.polledAfterClose.countDown();

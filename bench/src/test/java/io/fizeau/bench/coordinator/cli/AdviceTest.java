@@ -53,7 +53,8 @@ class AdviceTest {
                 BENCH + "engine/ForkOutcome.java | SWEEP | ''",
                 BENCH + "coordinator/jar | JAR | ''",
                 BENCH + "coordinator/sweep | SWEEP | ''",
-                BENCH + "coordinator/plain | PLAIN | ''",
+                // The jar's only option that is not JMH's.
+                BENCH + "coordinator/plain | PLAIN | --plugin",
                 BENCH + "coordinator/link | RUN SWEEP PLAIN | ''",
                 BENCH + "coordinator/runner | RUN SWEEP | ''",
                 BENCH + "coordinator/source/JmhLock.java | RUN SWEEP JAR | ''",

@@ -99,10 +99,12 @@ class BenchmarksMainIT {
     @Test
     void shouldDropColumnsThatDoNotFitAndReportAFailedRow() throws IOException, InterruptedException {
         String spec = "tcp-nio?sendBuffer=262144&receiveBuffer=262144";
-        try (FizeauProcess jar = start("openloop -p rate=1k -p transport=aeron-ipc?dir=/proc/absent," + spec + SHORT)) {
+        try (FizeauProcess jar = start("openloop -p rate=1k -p transport=tls-nio?connectTimeout=1ms," + spec + SHORT)) {
             assertThat(jar.exitStatus()).isEqualTo(1);
 
-            assertThat(jar.err()).contains("/proc/absent", "1 of 2 rows failed").doesNotContain("\tat ");
+            assertThat(jar.err())
+                    .contains("TransportException", "1 of 2 rows failed")
+                    .doesNotContain("\tat ");
             assertThat(jar.out()).contains(spec, "p99");
             assertThat(jar.out().lines()).allMatch(line -> line.length() <= 100);
         }

@@ -130,7 +130,7 @@ class TlsContextsIT {
         final TlsContexts server = contexts(TestKeys.directory(), Map.of("provider", provider, "resume", "" + accepts));
         int fullBytes = 0;
         for (int i = 0; i < TlsContexts.SESSION_COUNT; i++) {
-            fullBytes = handshake(client.newEngine(false), server.newEngine(true));
+            fullBytes = handshakeAndRespond(client.newEngine(false), server.newEngine(true));
         }
         final ResumptionCounts before = ResumptionCounts.current();
 
@@ -140,6 +140,15 @@ class TlsContextsIT {
         assertThat(bytes < fullBytes - 300)
                 .as("the server omits its certificate")
                 .isEqualTo(accepts);
+    }
+
+    /** BoringSSL sends its tickets with the first application data. */
+    private static int handshakeAndRespond(final SSLEngine client, final SSLEngine server) throws SSLException {
+        final int bytes = handshake(client, server);
+        final ByteBuffer toClient = ByteBuffer.allocate(BUFFER_BYTES);
+        server.wrap(ByteBuffer.allocate(1), toClient);
+        step(client, toClient, ByteBuffer.allocate(BUFFER_BYTES));
+        return bytes;
     }
 
     private static void assertRejected(final String provider, final Path keys, final String reason) {

@@ -162,7 +162,7 @@ public final class ConnectionSetupTrial extends Trial {
                             "the warm-up had " + earlierConnections + " of the " + PRIMING_CONNECTIONS
                                     + " handshakes that the JIT compilers need: "
                                     + (BenchProperties.warmUpLimit().isZero()
-                                            ? "omit JMH's -wi and -w"
+                                            ? "use 'fizeau run' without a fixed warm-up"
                                             : "lengthen it with the key warmup of an experiment file")));
         }
         if (resumedFraction < MIN_RESUMED_FRACTION) {
