@@ -64,6 +64,7 @@ import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.SpecLabels;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -360,13 +361,17 @@ final class PlanPrinter implements RunListener {
     }
 
     private void printRows(final Plan plan, final SuitePlan rows) {
-        if (!plan.isSweep()) {
-            rows.rows().stream().map(row -> describeForks(rows, row)).distinct().forEach(this::println);
-        }
-        println("Rows:");
-        for (final PlannedRow row : rows.rows()) {
-            println("  " + Suites.of(row.benchmark()).map(Suite::label).orElse("(no suite)") + "  " + row);
-        }
+        final Map<String, List<PlannedRow>> rowsByHeading = rows.rows().stream()
+                .collect(Collectors.groupingBy(
+                        row -> plan.isSweep() ? "Rows:" : describeForks(rows, row),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        rowsByHeading.forEach((heading, members) -> {
+            println(heading);
+            for (final PlannedRow row : members) {
+                println("  " + Suites.of(row.benchmark()).map(Suite::label).orElse("(no suite)") + "  " + row);
+            }
+        });
     }
 
     private static String describeForks(final SuitePlan rows, final PlannedRow row) {

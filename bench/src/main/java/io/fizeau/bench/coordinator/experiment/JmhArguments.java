@@ -58,7 +58,7 @@ public record JmhArguments(
             "-o", "JMH's output is in jmh.log in the run folder",
             "-rf", "the run folder has jmh.json",
             "-e", "use --suites",
-            "-t", "each benchmark has one loop: use -p clientThreads or -p connections",
+            "-t", "each benchmark has one loop: use the suite connections, or -p connections with openloop",
             "-l", "to list the benchmarks, use java -jar bench/target/benchmarks.jar -l");
 
     /** The warm-up and measurement time of a fork for which no preset sets them, such as a sweep's. */

@@ -10,6 +10,7 @@ import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.format.OutputFormat;
 
 /**
@@ -17,15 +18,49 @@ import org.openjdk.jmh.runner.format.OutputFormat;
  * JMH prints about a whole run, until {@link #printSummary}.
  */
 record FilteredJmhFormat(OutputFormat jmh) implements OutputFormat {
-    /** Prints JMH's final table. */
+    /** Prints JMH's final table, with only the parameters that distinguish the rows of a benchmark. */
     void printSummary(final Collection<RunResult> results) {
         jmh.endRun(results.stream()
                 .map(run -> new RunResult(
-                        run.getParams(),
+                        withVaryingParams(run.getParams(), results),
                         run.getBenchmarkResults().stream()
                                 .map(FilteredJmhFormat::filter)
                                 .toList()))
                 .toList());
+    }
+
+    private static BenchmarkParams withVaryingParams(final BenchmarkParams row, final Collection<RunResult> results) {
+        final WorkloadParams varying = new WorkloadParams();
+        for (final String name : row.getParamsKeys()) {
+            if (results.stream()
+                    .map(RunResult::getParams)
+                    .anyMatch(other -> other.getBenchmark().equals(row.getBenchmark())
+                            && !row.getParam(name).equals(other.getParam(name)))) {
+                varying.put(name, row.getParam(name), 0);
+            }
+        }
+        return new BenchmarkParams(
+                row.getBenchmark(),
+                row.generatedBenchmark(),
+                row.shouldSynchIterations(),
+                row.getThreads(),
+                row.getThreadGroups(),
+                row.getThreadGroupLabels(),
+                row.getForks(),
+                row.getWarmupForks(),
+                row.getWarmup(),
+                row.getMeasurement(),
+                row.getMode(),
+                varying,
+                row.getTimeUnit(),
+                row.getOpsPerInvocation(),
+                row.getJvm(),
+                row.getJvmArgs(),
+                row.getJdkVersion(),
+                row.getVmName(),
+                row.getVmVersion(),
+                row.getJmhVersion(),
+                row.getTimeout());
     }
 
     private static BenchmarkResult filter(final BenchmarkResult all) {

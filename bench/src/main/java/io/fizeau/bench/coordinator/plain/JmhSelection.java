@@ -66,7 +66,7 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
         for (final String name : commandLine.params().keySet()) {
             if (!knownParams.contains(name)) {
                 throw TransportException.badRequest(
-                        "-p " + name + " is no parameter of the selected benchmarks; -lp lists them."
+                        "-p " + name + " is not a parameter of the selected benchmarks; -lp lists them."
                                 + CommandErrors.suggestion(name, knownParams));
             }
         }

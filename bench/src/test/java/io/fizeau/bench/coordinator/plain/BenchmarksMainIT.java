@@ -147,7 +147,8 @@ class BenchmarksMainIT {
                     .contains("closed:gc.alloc.rate.norm", "Round trip, 32 B")
                     .doesNotContain("service:", "client:", "server:");
             assertThat(jar.out().substring(jar.out().indexOf("\nBenchmark ")).lines())
-                    .hasSizeLessThan(30);
+                    .hasSizeLessThan(30)
+                    .allMatch(line -> line.length() <= 110);
         }
     }
 

@@ -84,7 +84,8 @@ class StudiesIT extends DifferentialCases {
 
     private void checkCache(int keys, double zipf, int percent) throws Exception {
         double hitRatio = fizeau(
-                        "run --suites caching -- -p keys=%s -p zipf=%s -p cache=%s -p expiry=0s", keys, zipf, percent)
+                        "run --suites caching -- -p keys=%s -p zipf=%s -p cache=%s%%  -p expiry=0s",
+                        keys, zipf, percent)
                 .value("caching:hits");
         double[] weights = IntStream.rangeClosed(1, keys)
                 .mapToDouble(rank -> Math.pow(rank, -zipf))

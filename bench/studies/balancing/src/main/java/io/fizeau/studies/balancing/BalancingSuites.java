@@ -56,8 +56,8 @@ public final class BalancingSuites implements SuiteProvider {
             .compares("cache", "expiry")
             .primary(MEAN_RESPONSE_TIME, Metrics.P99)
             .table(
-                    "Caching: a row names the cache size in percent of the keys, and the expiry; stale hits: those whose value had"
-                            + " changed; load: the fraction that reaches the servers.",
+                    "Caching: a row names the cache size in percent of the keys, and the TTL (0s: none); stale hits: those whose value had"
+                            + " changed; load: the servers' remaining utilization.",
                     SuiteColumn.of("mean", MEAN_RESPONSE_TIME),
                     SuiteColumn.of(Metrics.P50),
                     SuiteColumn.of(Metrics.P99),

@@ -34,7 +34,11 @@ record CacheSettings(int keyCount, double zipfExponent, int capacity, Duration t
             throw TransportException.badRequest("zipf=" + zipf + " must be a number from 0 to below 10, such as 0.8");
         }
         final int keyCount = KEYS.parse(params.getOrDefault(KEYS.name(), ""));
-        final int percent = CACHE.parse(params.getOrDefault(CACHE.name(), "").replaceFirst("%$", ""));
+        final String cache = params.getOrDefault(CACHE.name(), "");
+        if (!cache.endsWith("%")) {
+            throw TransportException.badRequest("cache=" + cache + " must be a percentage of the keys, such as 10%");
+        }
+        final int percent = CACHE.parse(cache.substring(0, cache.length() - 1));
         return new CacheSettings(
                 keyCount,
                 Double.parseDouble(zipf),

@@ -47,10 +47,13 @@ record LoadBalancingSettings(
         TransportException.requireInRange("servers", serverCount, 1, MAX_SERVERS);
         BalancingPolicies.newSelectors(policy, clientCount, seed);
         final double capacity = capacity(serverCount, fault);
-        if (!(load > 0 && load < capacity)) {
+        if (!(load > 0)) {
+            throw TransportException.badRequest("load=" + load + " must be above 0");
+        }
+        if (load >= capacity) {
             throw TransportException.badRequest(
                     "load=" + load + " has no steady state" + (fault == ServerFault.NONE ? "" : " with this fault")
-                            + ": the queues grow without bound; choose a load above 0 and below "
+                            + ": the queues grow without bound; choose a load below "
                             + NumberFormats.significant(capacity));
         }
         if (serviceTime.meanNs() == 0) {

@@ -21,6 +21,7 @@ class BalancingPlanIT {
                 "run --flamegraph --suites roundtrip,balancing | does not apply to suite balancing",
                 "run --suites balancing -- -p fault=dies | no steady state with this fault",
                 "run --suites caching -- -p cache=200% | cache=200",
+                "run --suites caching -- -p cache=10 | must be a percentage",
                 "sweep --suites balancing | cannot be swept",
                 "run --suites balancing -- -p load=much | must be numbers"
             })
