@@ -107,9 +107,11 @@ public record JmhArguments(
         return new JmhArguments(options, warmup, times, priming, isBlock);
     }
 
-    /** Returns a copy with the time of a row's priming, which a fixed warm-up skips. */
-    public JmhArguments withPriming(final Duration time) {
-        return new JmhArguments(options, warmup, minTimes, warmUpLimit().isZero() ? Duration.ZERO : time, isBlock);
+    /** Returns a copy with the time of a row's priming, which a short fixed warm-up skips. */
+    public JmhArguments withPriming(final Suite suite, final Duration time) {
+        final Duration fixed = toDuration(warmupTime(suite)).multipliedBy(warmupIterations(suite));
+        final boolean isSkipped = warmUpLimit().isZero() && fixed.compareTo(Suite.MIN_PRIMED_WARM_UP) < 0;
+        return new JmhArguments(options, warmup, minTimes, isSkipped ? Duration.ZERO : time, isBlock);
     }
 
     /** Returns a copy for blocks, or for forks. */

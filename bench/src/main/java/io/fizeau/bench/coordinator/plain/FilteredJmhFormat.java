@@ -1,8 +1,10 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -10,7 +12,6 @@ import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
-import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.format.OutputFormat;
 
 /**
@@ -30,37 +31,16 @@ record FilteredJmhFormat(OutputFormat jmh) implements OutputFormat {
     }
 
     private static BenchmarkParams withVaryingParams(final BenchmarkParams row, final Collection<RunResult> results) {
-        final WorkloadParams varying = new WorkloadParams();
-        for (final String name : row.getParamsKeys()) {
-            if (results.stream()
-                    .map(RunResult::getParams)
-                    .anyMatch(other -> other.getBenchmark().equals(row.getBenchmark())
-                            && !row.getParam(name).equals(other.getParam(name)))) {
-                varying.put(name, row.getParam(name), 0);
-            }
-        }
-        return new BenchmarkParams(
-                row.getBenchmark(),
-                row.generatedBenchmark(),
-                row.shouldSynchIterations(),
-                row.getThreads(),
-                row.getThreadGroups(),
-                row.getThreadGroupLabels(),
-                row.getForks(),
-                row.getWarmupForks(),
-                row.getWarmup(),
-                row.getMeasurement(),
-                row.getMode(),
-                varying,
-                row.getTimeUnit(),
-                row.getOpsPerInvocation(),
-                row.getJvm(),
-                row.getJvmArgs(),
-                row.getJdkVersion(),
-                row.getVmName(),
-                row.getVmVersion(),
-                row.getJmhVersion(),
-                row.getTimeout());
+        final List<BenchmarkParams> rows = results.stream()
+                .map(RunResult::getParams)
+                .filter(other -> other.getBenchmark().equals(row.getBenchmark()))
+                .toList();
+        return JmhJson.withOnly(
+                row,
+                row.getParamsKeys().stream()
+                        .filter(key -> rows.stream()
+                                .anyMatch(other -> !row.getParam(key).equals(other.getParam(key))))
+                        .toList());
     }
 
     private static BenchmarkResult filter(final BenchmarkResult all) {

@@ -133,7 +133,7 @@ public final class SuitePlanner implements RowCatalog {
         final Map<PlannedRow, JmhArguments> jmhByRow = jmhByRow(benchmarks, rows, experiment.get(DURATION));
         jmhByRow.replaceAll((row, arguments) -> SlicePlan.transport(row, registry)
                 .map(Suites.forPlanning(row.benchmark())::primingTime)
-                .map(arguments::withPriming)
+                .map(time -> arguments.withPriming(Suites.forPlanning(row.benchmark()), time))
                 .orElse(arguments));
         final Function<PlannedRow, JmhArguments> jmh = row -> Objects.requireNonNull(jmhByRow.get(row));
         final List<List<PlannedRow>> scenarios = TransportRows.scenarios(rows, request.variants());

@@ -162,13 +162,27 @@ public final class JmhJson {
         return copyWith(params, forks, params.getMeasurement(), extraParams);
     }
 
+    /** Returns a copy that has only the named benchmark parameters. */
+    public static BenchmarkParams withOnly(final BenchmarkParams params, final Collection<String> keys) {
+        return copyWith(params, params.getForks(), params.getMeasurement(), keys, Map.of());
+    }
+
     private static BenchmarkParams copyWith(
             final BenchmarkParams params,
             final int forks,
             final IterationParams measurement,
+            final Map<String, String> extra) {
+        return copyWith(params, forks, measurement, params.getParamsKeys(), extra);
+    }
+
+    private static BenchmarkParams copyWith(
+            final BenchmarkParams params,
+            final int forks,
+            final IterationParams measurement,
+            final Collection<String> keys,
             final Map<String, String> extraParams) {
         final WorkloadParams workload = new WorkloadParams();
-        for (final String key : params.getParamsKeys()) {
+        for (final String key : keys) {
             workload.put(key, params.getParam(key), 0);
         }
         extraParams.forEach((name, value) -> workload.put(name, value, 0));

@@ -59,6 +59,17 @@ class ScalePlanIT {
         assertThat(DryRun.of(home, arguments.split(" ")).error()).contains(reason);
     }
 
+    @ParameterizedTest
+    @CsvSource({"10, false", "1, true"})
+    void shouldSkipThePrimingOnlyForAShortFixedWarmUp(String iterations, boolean isSkipped) {
+        SuitePlan plan = Plans.plan(
+                Plans.SIX_ROUNDS,
+                "ConnectionBenchmark.setUp",
+                Plans.settings("tcp-nio", "", "", "", "-wi", iterations, "-w", "3s"));
+
+        assertThat(plan.jmh(plan.rows().get(0)).priming().isZero()).isEqualTo(isSkipped);
+    }
+
     @Test
     void shouldUseSelectedConnectionCount() {
         assertThat(Plans.plan(

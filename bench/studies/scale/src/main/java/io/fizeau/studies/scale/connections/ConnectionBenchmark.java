@@ -16,6 +16,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * Measures the cost of establishing connections, holding many, and serving all of them concurrently.
@@ -56,10 +57,10 @@ public class ConnectionBenchmark extends BaseBenchmark {
     public static class SequentialConnectState extends ConnectionBenchmarkState<ConnectionSetupTrial> {
         /** Opens client and server. */
         @Setup(Level.Trial)
-        public void open() {
+        public void open(final BenchmarkParams params) {
             // As in a single-connection application, the calling thread performs a blocking transport's connect and
             // read.
-            trial = ConnectionSetupTrial.open(settings(transport, SendMode.EACH, messageBytes), 1);
+            trial = ConnectionSetupTrial.open(settings(transport, SendMode.EACH, messageBytes), 1, params.getWarmup());
         }
     }
 
@@ -72,9 +73,11 @@ public class ConnectionBenchmark extends BaseBenchmark {
 
         /** Opens client and server. */
         @Setup(Level.Trial)
-        public void open() {
+        public void open(final BenchmarkParams params) {
             trial = ConnectionSetupTrial.open(
-                    settings(MultiConnectionParams.specFor(transport), SendMode.EACH, messageBytes), inFlight);
+                    settings(MultiConnectionParams.specFor(transport), SendMode.EACH, messageBytes),
+                    inFlight,
+                    params.getWarmup());
         }
     }
 

@@ -21,6 +21,7 @@ import io.fizeau.transports.tls.engine.ResumptionCounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.infra.IterationParams;
 
 /** A trial that continuously opens and closes connections. Confined to the benchmark thread. */
 public final class ConnectionSetupTrial extends Trial {
@@ -50,14 +51,15 @@ public final class ConnectionSetupTrial extends Trial {
     private long earlierConnections; // written by beginIteration, as is the next field
     private ResumptionCounts resumptions = ResumptionCounts.current();
 
-    private ConnectionSetupTrial(final BenchmarkFixture fixture, final int concurrentSetups) {
+    private ConnectionSetupTrial(
+            final BenchmarkFixture fixture, final int concurrentSetups, final IterationParams warmUp) {
         super(fixture);
         this.setupLoad =
                 fixture.register(new ConnectionSetupLoad(fixture.client().context(1), concurrentSetups));
         // Concurrent setups start together, and tend to end in bursts. An iteration must start in one, as it ends in
         // one.
         this.leadInConnections = concurrentSetups == 1 ? 0 : concurrentSetups + 1;
-        this.isPrimed = fixture.network().withImpairment(Impairment.NONE, this::prime);
+        this.isPrimed = fixture.network().withImpairment(Impairment.NONE, () -> prime(warmUp));
         this.roundTrips = concurrentSetups == 1
                         && fixture.network().isOverLink()
                         && !fixture.network().model().roundTrip().isZero()
@@ -71,8 +73,10 @@ public final class ConnectionSetupTrial extends Trial {
     }
 
     /** Returns whether the priming was complete. Plain JMH has no adaptive warm-up, and could not mark a cold row. */
-    private boolean prime() {
+    private boolean prime(final IterationParams warmUp) {
+        final long fixedMs = warmUp.getCount() * warmUp.getTime().convertTo(TimeUnit.MILLISECONDS);
         final boolean isWanted = !BenchProperties.warmUpLimit().isZero()
+                || fixedMs >= Suite.MIN_PRIMED_WARM_UP.toMillis()
                 || (isEncrypted() && BenchProperties.read().notesFile().isEmpty());
         setupLoad.advance(VERIFIED_CONNECTIONS);
         final boolean isComplete = fixture.prime(
@@ -107,13 +111,15 @@ public final class ConnectionSetupTrial extends Trial {
      * Starts the client and the server, and verifies a few connections.
      *
      * @param concurrentSetups the number of concurrent connection setups.
+     * @param warmUp JMH's warm-up iterations.
      * @return the trial, which the caller must close.
      * @throws TransportException if setup fails; nothing is left running.
      */
-    public static ConnectionSetupTrial open(final TrialSettings settings, final int concurrentSetups) {
+    public static ConnectionSetupTrial open(
+            final TrialSettings settings, final int concurrentSetups, final IterationParams warmUp) {
         MultiConnectionParams.checkConnectionCount(
                 MultiConnectionParams.IN_FLIGHT, concurrentSetups, settings.server());
-        return open(settings, fixture -> new ConnectionSetupTrial(fixture, concurrentSetups));
+        return open(settings, fixture -> new ConnectionSetupTrial(fixture, concurrentSetups, warmUp));
     }
 
     @Override
