@@ -23,8 +23,8 @@ class PluginPlanTest {
                 .contains("Preset overview: 6 rows", "tcp-nio: recovery needs a link emulator")
                 .containsSubsequence(
                         "roundtrip  tcp-nio",
-                        "throughput  tcp-nio",
                         "roundtrip  plugged",
+                        "throughput  tcp-nio",
                         "throughput  plugged",
                         "recovery  plugged");
     }

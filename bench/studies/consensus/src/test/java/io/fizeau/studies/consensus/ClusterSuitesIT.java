@@ -9,9 +9,11 @@ import io.fizeau.core.cluster.ClusterProtocol;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.consensus.LocalReadRaft;
 import java.io.File;
 import java.io.IOException;
@@ -119,23 +121,44 @@ class ClusterSuitesIT {
         assertThat(availability.get("udp+multi-paxos")).isLessThan(0.8 * availability.get("udp+raft"));
     }
 
-    @Test
-    void shouldExposeALeaderThatAnswersReadsWithoutAQuorum() throws Exception {
-        assumeTun();
+    private FizeauProcess startWithMutant(String arguments) throws IOException {
         Path classPath = home.resolve("mutant");
         Files.writeString(
                 Files.createDirectories(classPath.resolve("META-INF/services")).resolve(Layer.class.getName()),
                 LocalReadRaft.class.getName());
-        String arguments = "run --skip-tck --rounds 1 --suites failover --transports tcp-nio+local-read-raft"
-                + " -- -wi 1 -w 200ms -i 1 -r 4s -p fault=leader-isolated";
-        try (FizeauProcess fizeau = FizeauProcess.start(
+        return FizeauProcess.start(
                 home,
                 command -> {
                     int index = command.indexOf("-cp") + 1;
                     command.set(index, command.get(index) + File.pathSeparator + classPath);
                     return new ProcessBuilder(command);
                 },
-                arguments.split(" "))) {
+                ("run --skip-tck --rounds 1 --transports tcp-nio+local-read-raft " + arguments).split(" "));
+    }
+
+    @Test
+    void shouldMeasureTheSelectedLeaderOfAProtocolThatCannotAppointIt() throws Exception {
+        assumeTun();
+        try (FizeauProcess fizeau = startWithMutant("--suites ConsensusBenchmark.commit"
+                + " --impair delay=1ms:pairs=0-1/1ms;0-2/20ms;1-2/20ms -- -wi 0 -i 1 -r 1s -p leader=2")) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            try (Stream<Path> runs = Files.list(home.resolve("results/runs"))) {
+                Row row = RunReader.read(
+                                runs.filter(Files::isDirectory).findFirst().orElseThrow())
+                        .rows()
+                        .get(0);
+                assertThat(RowMetrics.value(row, Metrics.P50).value())
+                        .as("only node 2 has no near follower")
+                        .isGreaterThan(2 * 20e6);
+            }
+        }
+    }
+
+    @Test
+    void shouldExposeALeaderThatAnswersReadsWithoutAQuorum() throws Exception {
+        assumeTun();
+        try (FizeauProcess fizeau =
+                startWithMutant("--suites failover -- -wi 1 -w 200ms -i 1 -r 4s -p fault=leader-isolated")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(1);
             assertThat(fizeau.out()).containsIgnoringWhitespaces("invalid: not linearizable", "an older version");
         }
