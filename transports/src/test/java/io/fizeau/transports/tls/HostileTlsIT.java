@@ -305,6 +305,7 @@ class HostileTlsIT {
             proxy.startTampering();
             victim.send();
             assertRejected(server, 1, "TLS protocol error");
+            await().atMost(TIMEOUT).until(() -> !server.closeReasons().isEmpty()); // follows the count
             assertThat(server.closeReasons()).containsExactly(CloseReason.PROTOCOL_ERROR);
             validClient.roundTrip(32);
         }
