@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param counts the message counters; {@link OpenLoopCounts#NONE} for a closed loop, which cannot lose messages.
  * @param scalars the scalar metrics, such as the cost per message and protocol counters.
  * @param sequence the packets and responses around one loss; usually empty.
+ * @param hasWarmUpCheck whether JIT activity and an improving score indicate an incomplete warm-up.
  */
 public record IterationMetrics(
         Map<String, LatencyDistribution> distributions,
         OpenLoopCounts counts,
         List<SecondaryMetric> scalars,
-        List<SequenceEvent> sequence) {
+        List<SequenceEvent> sequence,
+        boolean hasWarmUpCheck) {
     /** The label of the response time: from the intended send time to the response. */
     public static final String RESPONSE = "response";
 
@@ -64,7 +66,7 @@ public record IterationMetrics(
     public IterationMetrics with(final List<SecondaryMetric> additionalScalars) {
         final List<SecondaryMetric> allScalars = new ArrayList<>(scalars);
         allScalars.addAll(additionalScalars);
-        return new IterationMetrics(distributions, counts, allScalars, sequence);
+        return new IterationMetrics(distributions, counts, allScalars, sequence, hasWarmUpCheck);
     }
 
     /** Returns a copy with an additional distribution in nanoseconds, or this if the distribution is empty. */
@@ -74,17 +76,22 @@ public record IterationMetrics(
         }
         final Map<String, LatencyDistribution> allDistributions = new LinkedHashMap<>(distributions);
         allDistributions.put(label, distribution);
-        return new IterationMetrics(allDistributions, counts, scalars, sequence);
+        return new IterationMetrics(allDistributions, counts, scalars, sequence, hasWarmUpCheck);
     }
 
     /** Returns a copy with other message counters. */
     public IterationMetrics withCounts(final OpenLoopCounts newCounts) {
-        return new IterationMetrics(distributions, newCounts, scalars, sequence);
+        return new IterationMetrics(distributions, newCounts, scalars, sequence, hasWarmUpCheck);
     }
 
     /** Returns a copy with the events of a time-sequence chart. */
     public IterationMetrics withSequence(final List<SequenceEvent> events) {
-        return new IterationMetrics(distributions, counts, scalars, events);
+        return new IterationMetrics(distributions, counts, scalars, events, hasWarmUpCheck);
+    }
+
+    /** Returns a copy for a result that timers or a link determine. Neither the compilers nor JMH's score show its steady state. */
+    public IterationMetrics withoutWarmUpCheck() {
+        return new IterationMetrics(distributions, counts, scalars, sequence, false);
     }
 
     /** Returns the metrics of an open loop. */
@@ -95,7 +102,7 @@ public record IterationMetrics(
         distributions.put(SCHEDULE_LAG, report.scheduleLag());
         distributions.put(SEND_LAG, report.sendLag());
         distributions.put(FLIGHT, report.flightTime());
-        return new IterationMetrics(distributions, report.counts(), costMetrics, List.of());
+        return new IterationMetrics(distributions, report.counts(), costMetrics, List.of(), true);
     }
 
     /**
@@ -109,12 +116,13 @@ public record IterationMetrics(
                 service.count() == 0 ? Map.of() : Map.of(SERVICE, service),
                 OpenLoopCounts.NONE,
                 costMetrics,
-                List.of());
+                List.of(),
+                true);
     }
 
     /** Returns the metrics of a load that records no latencies. */
     public static IterationMetrics ofCostMetrics(final List<SecondaryMetric> costMetrics) {
-        return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, costMetrics, List.of());
+        return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, costMetrics, List.of(), true);
     }
 
     /** Returns the response times over time, or else the service times, in chronological order; empty if there are none. */

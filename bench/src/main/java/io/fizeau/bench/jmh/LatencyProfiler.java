@@ -124,11 +124,12 @@ public final class LatencyProfiler implements InternalProfiler {
         final List<Result<?>> results = new ArrayList<>();
         metrics.distributions().forEach((label, distribution) -> results.add(new LatencyResult(label, distribution)));
         addMessageCounters(results, metrics.counts());
-        if (metrics.scalars().stream().noneMatch(metric -> metric.label().equals(WarmUpMetrics.JIT))) {
+        if (metrics.hasWarmUpCheck()
+                && metrics.scalars().stream().noneMatch(metric -> metric.label().equals(WarmUpMetrics.JIT))) {
             // Report JIT activity for benchmarks without a fixture too, so that an incomplete warm-up is flagged.
             results.add(new IntervalResult(WarmUpMetrics.JIT, jitFraction, "fraction", AggregationPolicy.AVG));
         }
-        for (final SecondaryMetric scalar : withSpeedUp(metrics)) {
+        for (final SecondaryMetric scalar : metrics.hasWarmUpCheck() ? withSpeedUp(metrics) : metrics.scalars()) {
             if (!Double.isNaN(scalar.value())) {
                 results.add(new IntervalResult(scalar.label(), scalar.value(), scalar.unit(), scalar.aggregation()));
             }

@@ -9,7 +9,6 @@ import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.suite.Metrics;
@@ -133,9 +132,8 @@ public class CompetingBenchmark extends ClientServerBenchmark {
                                 delayNs - Impairment.parse(impair).toServer().delayNs()),
                         SecondaryMetric.mean(
                                 CompetingSuite.QUEUE_DROPS,
-                                meter.increase("toServer.lostByQueue") / meter.increase("toServer.seen")),
-                        // The bottleneck limits both flows, not the speed of their code.
-                        SecondaryMetric.mean(WarmUpMetrics.JIT, Double.NaN, "fraction")))
+                                meter.increase("toServer.lostByQueue") / meter.increase("toServer.seen"))))
+                .withoutWarmUpCheck() // the bottleneck limits both flows
                 .with(meter.metrics(trial.fixture().meters().traffic().counts().wireBytes()))
                 .publish();
     }

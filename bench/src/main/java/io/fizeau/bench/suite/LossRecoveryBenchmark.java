@@ -16,7 +16,6 @@ import io.fizeau.core.host.SharedMemoryFallback;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
 import io.fizeau.transports.link.LinkClient;
@@ -206,9 +205,8 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
                         SecondaryMetric.mean(RecoverySuite.EXTRA_BYTES, (double)
                                 median(recoveries, Recovery::extraBytes).extraBytes()),
                         SecondaryMetric.mean(RecoverySuite.ROUND_TRIP, (double) typical.roundTripNs()),
-                        SecondaryMetric.count(RecoverySuite.LOSSES.id(), recoveries.size()),
-                        // Compilation cannot move a timer, so the check for drift replaces the one for JIT activity.
-                        SecondaryMetric.mean(WarmUpMetrics.JIT, Double.NaN, "fraction")))
+                        SecondaryMetric.count(RecoverySuite.LOSSES.id(), recoveries.size())))
+                .withoutWarmUpCheck() // the check for drift replaces it
                 .withSequence(typical.events())
                 .publish();
     }

@@ -51,6 +51,9 @@ class RecoveryRunIT {
         assertThat(value("quic?streams=32", "tail", "recovery:model"))
                 .isEqualTo(value("quic?streams=32", "tail", "recovery:rtt") + 26e6);
         assertThat(folder().resolve("report.html")).content().contains("Recovery from one loss", "response delivered");
+        assertThat(fork("quic", "gap").secondary("warmup:speedUp"))
+                .as("JMH's score counts planted losses, and differs between the patterns of a fork")
+                .isEmpty();
         assertThat(fork("quic", "gap").note("sharedFork")).isIn("gap,tail", "tail,gap");
         assertThat(fork("quic", "gap").latencies().sequence()).hasSizeGreaterThan(30);
         assertThat(fork("quic", "tail").latencies().sequence()).hasSizeBetween(3, 10);

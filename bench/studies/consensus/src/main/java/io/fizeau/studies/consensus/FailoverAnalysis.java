@@ -3,7 +3,6 @@ package io.fizeau.studies.consensus;
 import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
-import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.suite.EventTimeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,14 +104,13 @@ final class FailoverAnalysis {
                                 .mapToDouble(fault -> Math.max(
                                         0, fault.readyNs() - fault.interval().endNs())))),
                 SecondaryMetric.count(ClusterMetrics.TIMEOUTS.id(), (double) (operations.size() - responsesNs.length)),
-                // A fault always runs cold code, so JIT activity does not indicate an incomplete warm-up.
-                SecondaryMetric.mean(WarmUpMetrics.JIT, Double.NaN, "fraction"),
                 SecondaryMetric.mean(ClusterMetrics.FAULT_TIME, (double) faultNs),
                 SecondaryMetric.count(ClusterMetrics.OUTLASTED_FAULTS.id(), (double) outlastedCount),
                 SecondaryMetric.count(ClusterMetrics.CHECKED_COMMANDS.id(), operations.size()),
                 SecondaryMetric.count(ClusterMetrics.FAULTS.id(), faults.size()));
-        final IterationMetrics result =
-                IterationMetrics.ofClosedLoop(recorder.drain(), metrics).with(timeline(operations));
+        final IterationMetrics result = IterationMetrics.ofClosedLoop(recorder.drain(), metrics)
+                .with(timeline(operations))
+                .withoutWarmUpCheck(); // a fault always runs cold code
         faults.clear();
         return result;
     }
