@@ -26,6 +26,7 @@ import io.fizeau.core.transport.SendStatus;
 import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +63,9 @@ public final class ControlChannel {
     private final ClientContext context;
     private final LoadSettings settings;
     private final Connection connection;
-    private final UnsafeBuffer requestBuffer = new UnsafeBuffer(new byte[ControlFrame.FRAME_BYTES]);
+    /** Off-heap, like the messages. C2 compiles slower accessors for a JVM that also writes to heap buffers. */
+    private final UnsafeBuffer requestBuffer = new UnsafeBuffer(ByteBuffer.allocateDirect(ControlFrame.FRAME_BYTES));
+
     final WaitModel waitModel;
     private final boolean isCallerDriven;
     final boolean isBlocking;

@@ -50,7 +50,7 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
 
     private final Order[] orders = new Order[ORDER_COUNT];
     private final UnsafeBuffer[] encodedOrders = new UnsafeBuffer[ORDER_COUNT];
-    /** Off-heap, like the loop's message buffers. */
+    /** All buffers are off-heap, like the loop's. A mixture would pollute the type profile of Agrona's accessors. */
     private final UnsafeBuffer scratch = new UnsafeBuffer(ByteBuffer.allocateDirect(4 << 10));
 
     private final EncodingPayload encodingPayload = new EncodingPayload();
@@ -68,7 +68,7 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
         for (int i = 0; i < ORDER_COUNT; i++) {
             orders[i] = Order.of(i);
             final int length = codecInstance.encode(orders[i], scratch, 0);
-            encodedOrders[i] = new UnsafeBuffer(new byte[length]);
+            encodedOrders[i] = new UnsafeBuffer(ByteBuffer.allocateDirect(length));
             encodedOrders[i].putBytes(0, scratch, 0, length);
             maxLength = Math.max(maxLength, length);
             totalLength += length;
@@ -162,7 +162,7 @@ public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
      * Encodes into the message and decodes a copy of the echo. Decoding in place would include cross-core cache misses.
      */
     private final class EncodingPayload implements PayloadCodec {
-        private final UnsafeBuffer responseCopy = new UnsafeBuffer(new byte[scratch.capacity()]);
+        private final UnsafeBuffer responseCopy = new UnsafeBuffer(ByteBuffer.allocateDirect(scratch.capacity()));
         private long digest;
 
         @Override
