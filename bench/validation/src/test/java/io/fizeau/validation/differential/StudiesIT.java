@@ -155,6 +155,10 @@ class StudiesIT extends DifferentialCases {
         CommandResult result =
                 fizeau("run --suites ConnectionBenchmark.echoed --transports tcp-nio -- -p connections=10000");
         assertBetween(result.value("throughput") * result.secondary("service") / 1e9, 9_500, 10_500);
+        for (String transport : List.of("tcp-nio", "tcp-blocking")) {
+            result = fizeau("run --suites ConnectionBenchmark.handshakes --transports %s -- -p inFlight=64", transport);
+            assertBetween(result.value("throughput") * result.secondary("service") / 1e9, 0.9 * 64, 1.1 * 64);
+        }
     }
 
     private void checkClientWindow() throws Exception {

@@ -159,7 +159,11 @@ public final class ConnectionSetupLoad implements AutoCloseable {
                 case COMPLETED -> {
                     connectTimes.record(attempt.openNs - attempt.startNs);
                     firstResponseTimes.recordMessage(attempt.startNs, attempt.responseNs);
-                    slot.closeCurrentAttempt();
+                    if (slots.size() == 1) {
+                        slot.closeCurrentAttempt();
+                    } else {
+                        slot.start(startedCount++);
+                    }
                     completedCount++;
                     workCount++;
                 }

@@ -35,10 +35,17 @@ final class ConnectionSetupSlot {
         this.message = new UnsafeBuffer(ByteBuffer.allocateDirect(messageBytes));
     }
 
+    /**
+     * Connects. An attempt that replaces a completed one counts from that one's response, when it was due. Otherwise the wait
+     * for the one thread that connects would be missing from its times.
+     */
     void start(final long sequence) {
+        final ConnectionAttempt previous = currentAttempt;
+        closeCurrentAttempt();
         BenchmarkFrame.writeHeader(message, 0, context.runId(), 0, sequence, 0, messageBytes);
         content.fill(message, 0);
-        final ConnectionAttempt attempt = new ConnectionAttempt(sequence);
+        final ConnectionAttempt attempt =
+                new ConnectionAttempt(sequence, previous == null ? System.nanoTime() : previous.responseNs);
         currentAttempt = attempt;
         attempt.connection = context.node().connect(context.address(), attempt);
     }
@@ -59,7 +66,7 @@ final class ConnectionSetupSlot {
     final class ConnectionAttempt implements ConnectionHandler {
         private final long sequence;
         private @Nullable Connection connection; // confined to the benchmark thread
-        final long startNs = System.nanoTime();
+        final long startNs;
         long openNs; // this and the next three fields are written by the delivery thread and published by the write
         // to state
         long responseNs;
@@ -67,7 +74,8 @@ final class ConnectionSetupSlot {
         String error = "";
         volatile ConnectionAttemptState state = ConnectionAttemptState.IN_FLIGHT;
 
-        ConnectionAttempt(final long sequence) {
+        ConnectionAttempt(final long sequence, final long startNs) {
+            this.startNs = startNs;
             this.sequence = sequence;
         }
 
