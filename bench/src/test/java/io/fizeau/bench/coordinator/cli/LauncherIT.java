@@ -98,6 +98,21 @@ class LauncherIT {
     }
 
     @Test
+    void shouldRebuildOnlyAfterASourceFileIsDeleted() throws IOException, InterruptedException {
+        ShellResult result = sh(Map.of(), """
+                cd tree && mkdir -p core/src/main bench/target results/target &&
+                mv lib/benchmarks.jar bench/target && mv lib/results.jar results/target && rmdir lib &&
+                printf '#!/bin/sh\\necho built >>events\\n' >mvnw && chmod +x mvnw &&
+                touch -t 202001010000 pom.xml core/src/main/A.java core/src/main &&
+                touch -t 202101010000 bench/target/benchmarks.jar &&
+                ./fizeau list && echo deleting >>events && rm core/src/main/A.java && ./fizeau list && ./fizeau list
+                """);
+
+        assertThat(result.status()).as(result.err()).isZero();
+        assertThat(directory.resolve("tree/events")).hasContent("deleting\nbuilt");
+    }
+
+    @Test
     void shouldReportWhyJavaDoesNotStart() throws IOException, InterruptedException {
         ShellResult result = sh(Map.of("JAVA_TOOL_OPTIONS", "-Dnothing=1"), "ulimit -v 1000000 && tree/fizeau show");
 
