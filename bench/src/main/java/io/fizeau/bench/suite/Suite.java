@@ -25,8 +25,7 @@ public class Suite {
     /** The multiple of {@link #primingTime} that the timeouts of a fork allow for. */
     public static final int MAX_PRIMING_FACTOR = 6;
 
-    /** A fixed warm-up that is shorter than this skips the priming. */
-    public static final Duration MIN_PRIMED_WARM_UP = Duration.ofSeconds(10);
+    private static final Duration MIN_PRIMED_WARM_UP = Duration.ofSeconds(10);
 
     private static final int WARM_UP_ROUND_TRIPS = 10;
     private static final int MEASURED_ROUND_TRIPS = 20;
@@ -140,6 +139,11 @@ public class Suite {
      */
     public Duration primingTime(final ConfiguredTransport transport) {
         return Duration.ZERO;
+    }
+
+    /** Returns whether priming precedes a warm-up. A short one skips it, if its adaptive part has a limit of zero. */
+    public static boolean isPrimed(final Duration fixedWarmUp, final Duration adaptiveLimit) {
+        return !adaptiveLimit.isZero() || fixedWarmUp.compareTo(MIN_PRIMED_WARM_UP) >= 0;
     }
 
     /** Returns the layers under test. A transport whose spec names none gets one row for each. */

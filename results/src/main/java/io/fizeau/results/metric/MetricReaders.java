@@ -39,10 +39,9 @@ public final class MetricReaders {
             case "mean" -> ForkMetrics::sampledMeanNs;
             case "pooled.median" -> MetricReaders::pooledMedianNs;
             case "time" -> ForkMetrics::timeNs;
-            case "throughput" -> ForkMetrics::throughputPerSecond;
+            case "throughput" -> fork -> ratePerSecond(row, fork);
             case SCORE -> ForkMetrics::score;
-            case "bandwidth" ->
-                fork -> ForkMetrics.throughputPerSecond(fork) * row.key().messageBytes() / BYTES_PER_MB;
+            case "bandwidth" -> fork -> ratePerSecond(row, fork) * row.key().messageBytes() / BYTES_PER_MB;
             case "goodput" -> ForkMetrics::goodputMbit;
             case "batchBytes" -> MetricReaders::batchBytes;
             case "measured" -> OpenLoopMetrics::measuredMs;
@@ -53,6 +52,17 @@ public final class MetricReaders {
         };
     }
 
+    /** With {@code -bm}, the score of a suite that measures a rate can be its mean time per operation. */
+    private static double ratePerSecond(final Row row, final ForkResult fork) {
+        final double rate = ForkMetrics.throughputPerSecond(fork);
+        return Double.isNaN(rate)
+                        && row.suite()
+                                .filter(suite -> suite.primaryMetrics().contains(Metrics.THROUGHPUT))
+                                .isPresent()
+                ? 1e9 / ForkMetrics.sampledMeanNs(fork)
+                : rate;
+    }
+
     private static ForkMetric secondary(final String label, final String unit) {
         if (label.matches(".*:(p\\d{1,2}(\\.\\d+)?|max)")) {
             final int colon = label.lastIndexOf(':');
@@ -61,7 +71,17 @@ public final class MetricReaders {
         if (unit.equals("#")) {
             return fork -> fork.secondary(label).isPresent() ? ForkMetrics.count(fork, label) : Double.NaN;
         }
-        return fork -> ForkMetrics.secondary(fork, label);
+        return new ForkMetric() {
+            @Override
+            public double applyAsDouble(final ForkResult fork) {
+                return ForkMetrics.secondary(fork, label);
+            }
+
+            @Override
+            public boolean isCensored(final ForkResult fork) {
+                return label.endsWith(":mean") && unit.equals("ns") && Saturation.isLatencyUnbounded(fork);
+            }
+        };
     }
 
     private static double pooledMedianNs(final ForkResult fork) {

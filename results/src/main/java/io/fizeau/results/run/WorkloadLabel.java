@@ -42,7 +42,7 @@ public final class WorkloadLabel {
                 ", ",
                 hasWorkload(params)
                         ? workload(params.getOrDefault(WORKLOAD, ""))
-                        : params.getOrDefault(MESSAGE_BYTES, "") + " B",
+                        : params.containsKey(MESSAGE_BYTES) ? params.get(MESSAGE_BYTES) + " B" : "",
                 payload.equals("random") ? "" : "samples " + payload);
     }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class DiagnosisText {
     static final String HEADING = "limited by";
     static final String LEGEND =
-            "Per message: both directions, and all threads of both processes, including JIT, GC and empty polls; busy: client/server thread utilisation, excluding empty polls.";
+            "Per message: both directions, and all threads of both processes, including JIT, GC and empty polls; busy: client/server thread utilisation, excluding empty polls; on loopback, wire bytes and packets are host-wide.";
 
     private static final List<SuiteColumn> COSTS = List.of(
             SuiteColumn.of("wire bytes", Counter.WIRE_BYTES.metric()),

@@ -4,6 +4,8 @@ import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.suite.IterationTimes;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.error.TransportException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -14,9 +16,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
@@ -31,6 +35,13 @@ import org.openjdk.jmh.runner.options.TimeValue;
  */
 public record JmhArguments(
         Options options, Duration warmup, IterationTimes minTimes, Duration priming, boolean isBlock) {
+    /** Why the suites refuse {@code -t}, and what to use instead. */
+    public static final String THREADS_HINT =
+            "each benchmark has one loop; use the suite connections, or -p connections with openloop";
+
+    /** Why the suites refuse {@code -si false}. */
+    public static final String SYNC_HINT = "an unsynchronized iteration would include the start of its server";
+
     /**
      * The supported options, each of which takes one value. Any other option would either change the meaning of a
      * metric or have no effect.
@@ -44,22 +55,30 @@ public record JmhArguments(
             "-to",
             "-prof",
             "-gc",
-            "-si",
             "-jvm",
             "-jvmArgs",
             "-jvmArgsAppend",
             "-jvmArgsPrepend");
 
+    private static final int MAX_FILE_NAME_BYTES = 255;
     private static final String JVM_ARGS = "-jvmArgs";
 
     /** Maps some unsupported options to a hint about what to use instead. */
     private static final Map<String, String> HINTS_BY_OPTION = Map.of(
-            "-f", "each round is one fork: use --rounds",
-            "-o", "JMH's output is in jmh.log in the run folder",
-            "-rf", "the run folder has jmh.json",
-            "-e", "use --suites",
-            "-t", "each benchmark has one loop: use the suite connections, or -p connections with openloop",
-            "-l", "to list the benchmarks, use java -jar bench/target/benchmarks.jar -l");
+            "-f",
+            "each round is one fork: use --rounds",
+            "-o",
+            "JMH's output is in jmh.log in the run folder",
+            "-rf",
+            "the run folder has jmh.json",
+            "-e",
+            "use --suites",
+            "-t",
+            THREADS_HINT,
+            "-si",
+            SYNC_HINT,
+            "-l",
+            "to list the benchmarks, use java -jar bench/target/benchmarks.jar -l");
 
     /** The warm-up and measurement time of a fork for which no preset sets them, such as a sweep's. */
     private static final Duration DEFAULT_TIME = Duration.ofSeconds(1);
@@ -110,7 +129,7 @@ public record JmhArguments(
     /** Returns a copy with the time of a row's priming, which a short fixed warm-up skips. */
     public JmhArguments withPriming(final Suite suite, final Duration time) {
         final Duration fixed = toDuration(warmupTime(suite)).multipliedBy(warmupIterations(suite));
-        final boolean isSkipped = warmUpLimit().isZero() && fixed.compareTo(Suite.MIN_PRIMED_WARM_UP) < 0;
+        final boolean isSkipped = !Suite.isPrimed(fixed, warmUpLimit());
         return new JmhArguments(options, warmup, minTimes, isSkipped ? Duration.ZERO : time, isBlock);
     }
 
@@ -308,13 +327,47 @@ public record JmhArguments(
         return Collections.max(List.of(toDuration(warmupTime(suite)), toDuration(measurementTime())));
     }
 
+    /**
+     * Rejects options with which a row's fork would fail, or lose its profile.
+     *
+     * @param defaults the parameters of the benchmark, with their declared values.
+     * @param params those that the row sets.
+     * @param iterationTime the duration of its longest iteration.
+     * @throws TransportException if an option does not suit the row.
+     */
+    public static void checkRow(
+            final Options options,
+            final String benchmark,
+            final Map<String, List<String>> defaults,
+            final Map<String, String> params,
+            final Duration iterationTime) {
+        if (options.getTimeout().hasValue()
+                && toDuration(options.getTimeout().get()).compareTo(iterationTime) <= 0) {
+            throw TransportException.badRequest(
+                    "JMH's -to must exceed the longest iteration, of " + iterationTime.toMillis() + " ms");
+        }
+        final StringBuilder directory =
+                new StringBuilder(benchmark + '-' + Mode.AverageTime); // as BenchmarkParams.id()
+        defaults.forEach((name, values) -> directory.append(URLEncoder.encode(
+                '-' + name + '-' + params.getOrDefault(name, values.get(0)), StandardCharsets.UTF_8)));
+        for (final ProfilerConfig profiler : options.getProfilers()) {
+            if (directory.length() > MAX_FILE_NAME_BYTES
+                    && List.of("jfr", "async").contains(profiler.getKlass())) {
+                throw TransportException.badRequest("JMH's -prof " + profiler.getKlass()
+                        + " names a directory after all parameters, which is too long for " + benchmark
+                        + ": use 'fizeau run --flamegraph'");
+            }
+        }
+    }
+
     /** Returns the warm-up and the measurement of a suite's fork, as text. */
     public String describe(final Suite suite) {
         final Duration limit = warmUpLimit();
         return (priming.isZero() ? "" : "about " + priming.toSeconds() + " s priming, ") + warmupIterations(suite)
                 + " x " + warmupTime(suite) + " warm-up"
                 + (limit.isZero() ? "" : " plus up to " + limit.toSeconds() + " s adaptive") + ", "
-                + measurementIterations() + " x " + measurementTime() + " measurement";
+                + measurementIterations() + " x " + measurementTime() + " measurement"
+                + (options.getProfilers().isEmpty() ? "" : "; the profilers report to jmh.log in the run folder");
     }
 
     /** Returns a time, or else a longer minimum in whole seconds. */

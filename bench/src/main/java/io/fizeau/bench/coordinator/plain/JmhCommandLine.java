@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.JvmCommand;
@@ -60,10 +61,9 @@ record JmhCommandLine(
     }
 
     private void check() {
-        final String threads =
-                "each benchmark has one loop; use the suite connections, or -p connections with openloop";
-        rejectIf(options.getThreads().orElse(1) != 1, "-t", threads);
-        rejectIf(options.getThreadGroups().hasValue(), "-tg", threads);
+
+        rejectIf(options.getThreads().orElse(1) != 1, "-t", JmhArguments.THREADS_HINT);
+        rejectIf(options.getThreadGroups().hasValue(), "-tg", JmhArguments.THREADS_HINT);
         final String counting = "each benchmark counts its own messages";
         rejectIf(options.getOperationsPerInvocation().hasValue(), "-opi", counting);
         rejectIf(options.getMeasurementBatchSize().orElse(1) != 1, "-bs", counting);
@@ -71,10 +71,7 @@ record JmhCommandLine(
         final String warmUp = "a fork warms up only its own client and server; use -wi and -w";
         rejectIf(options.getWarmupMode().orElse(WarmupMode.INDI) != WarmupMode.INDI, "-wm", warmUp);
         rejectIf(!options.getWarmupIncludes().isEmpty(), "-wmb", warmUp);
-        rejectIf(
-                !options.shouldSyncIterations().orElse(true),
-                "-si false",
-                "an iteration's time would include the start of its server");
+        rejectIf(!options.shouldSyncIterations().orElse(true), "-si false", JmhArguments.SYNC_HINT);
         rejectIf(
                 options.getBenchModes().stream().anyMatch(List.of(Mode.SingleShotTime, Mode.All)::contains),
                 "-bm with single shots",

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.NumberFormats;
@@ -12,6 +13,8 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.validity.Advice;
+import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,11 +41,15 @@ final class JmhResultTable {
     private final Run run;
     private final List<Row> rows;
     private final List<String> varyingParams;
+    private final JmhCommandLine commandLine;
 
-    private JmhResultTable(final Run run, final List<Row> rows) {
+    private JmhResultTable(final Run run, final List<Row> rows, final JmhCommandLine commandLine) {
         this.run = run;
+        this.commandLine = commandLine;
         this.rows = rows;
-        varyingParams = rows.get(0).key().params().keySet().stream()
+        varyingParams = rows.stream()
+                .flatMap(row -> row.key().params().keySet().stream())
+                .distinct()
                 .filter(name -> rows.stream()
                         .anyMatch(row ->
                                 !row.key().param(name).equals(rows.get(0).key().param(name))))
@@ -50,7 +57,8 @@ final class JmhResultTable {
     }
 
     /** Returns a table for each benchmark of JMH's results, which must not be empty. */
-    static List<String> lines(final Collection<RunResult> results) throws IOException {
+    static List<String> lines(final Collection<RunResult> results, final JmhCommandLine commandLine)
+            throws IOException {
         final Path file = Files.createTempFile("fizeau-jmh", ".json");
         try {
             final List<String> lines = new ArrayList<>();
@@ -61,7 +69,7 @@ final class JmhResultTable {
                 if (!ofMode.isEmpty()) {
                     ResultFormatFactory.getInstance(ResultFormatType.JSON, file.toString())
                             .writeOut(ofMode);
-                    lines.addAll(lines(RunReader.read(file)));
+                    lines.addAll(lines(RunReader.read(file), commandLine));
                 }
             }
             lines.add("");
@@ -78,20 +86,14 @@ final class JmhResultTable {
     }
 
     /** Returns a table for each benchmark of a run. */
-    private static List<String> lines(final Run run) {
+    private static List<String> lines(final Run run, final JmhCommandLine commandLine) {
         final Map<String, List<Row>> rowsByBenchmark = run.rows().stream()
                 .collect(Collectors.groupingBy(row -> row.key().benchmark(), LinkedHashMap::new, Collectors.toList()));
         final List<String> lines = new ArrayList<>();
         for (final List<Row> rows : rowsByBenchmark.values()) {
-            // In another mode than its own, a rate has only JMH's score.
-            if (RowMetrics.value(
-                                    rows.get(0),
-                                    RowMetrics.primaryMetrics(rows.get(0)).get(0))
-                            .isPresent()
-                    || rows.get(0).mode().equals(Mode.Throughput.shortLabel())) {
-                lines.add("");
-                lines.addAll(new JmhResultTable(run, rows).lines());
-            }
+
+            lines.add("");
+            lines.addAll(new JmhResultTable(run, rows, commandLine).lines());
         }
         return lines;
     }
@@ -113,6 +115,14 @@ final class JmhResultTable {
                     .firstReason()
                     .ifPresent(reason -> lines.addAll(wrap("Invalid: " + name(row) + ": " + reason.text())));
         }
+        final List<String> unsettled = rows.stream()
+                .filter(row -> Validity.of(run, row).has(FindingKind.WARM_UP_UNSETTLED))
+                .map(this::name)
+                .toList();
+        if (!unsettled.isEmpty()) {
+            lines.addAll(wrap(
+                    "No steady state: " + String.join(", ", unsettled) + "; " + Advice.LONGER_WARM_UP.text(run) + '.'));
+        }
         return lines;
     }
 
@@ -124,11 +134,15 @@ final class JmhResultTable {
                 .anyMatch(MetricValue::isUncertain);
     }
 
-    /** Returns the benchmark's title, and the shared values of the parameters that describe the load. */
+    /** Returns the benchmark's title, and the shared values of the parameters that describe the load or that the user set. */
     private String title() {
         final Row first = rows.get(0);
         final Stream<String> suiteParams = first.suite().stream().flatMap(suite -> suite.scenarioParameters().stream());
-        final Stream<String> shared = Stream.concat(Stream.of(SuiteDescriptor.TRANSPORT, "rate", "sends"), suiteParams)
+        final Stream<String> shared = Stream.of(
+                        Stream.of(SuiteDescriptor.TRANSPORT, "rate", "sends"),
+                        suiteParams,
+                        commandLine.params().keySet().stream().filter(name -> !name.equals(Params.MESSAGE_BYTES)))
+                .flatMap(Function.identity())
                 .distinct()
                 .filter(name ->
                         !keyParams().contains(name) && !first.key().param(name).isEmpty())
@@ -138,7 +152,8 @@ final class JmhResultTable {
         final String workload = first.key().workloadLabel();
         final boolean isWorkloadShared =
                 rows.stream().allMatch(row -> row.key().workloadLabel().equals(workload));
-        return Stream.concat(Stream.of(title, isWorkloadShared ? workload : ""), shared)
+        final String mode = commandLine.options().getBenchModes().isEmpty() ? "" : "mode " + first.mode();
+        return Stream.concat(Stream.of(title, isWorkloadShared ? workload : "", mode), shared)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
     }
@@ -149,13 +164,17 @@ final class JmhResultTable {
         final String compared =
                 first.suite().map(SuiteDescriptor::comparedParameter).orElse(SuiteDescriptor.TRANSPORT);
         return Stream.concat(Stream.of(compared), varyingParams.stream())
-                .filter(first.key().params()::containsKey)
+                .filter(name ->
+                        varyingParams.contains(name) || first.key().params().containsKey(name))
                 .distinct()
                 .toList();
     }
 
     private String name(final Row row) {
-        return keyParams().stream().map(row.key()::param).collect(Collectors.joining(" "));
+        return keyParams().stream()
+                .map(row.key()::param)
+                .collect(Collectors.joining(" "))
+                .strip();
     }
 
     /** Returns the columns that have values, the most important first. */

@@ -6,23 +6,28 @@ import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.plan.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
+import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.bench.suite.IterationTimes;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.transports.link.JvmCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
@@ -32,6 +37,19 @@ import org.openjdk.jmh.runner.options.TimeValue;
 
 /** A row in one of JMH's modes, with the options that run all its forks. Immutable. */
 record JmhRow(PlannedRow row, Options options) {
+    JmhRow {
+        JmhArguments.checkRow(
+                options,
+                row.benchmark(),
+                BenchmarkCatalog.installed().params(row.benchmark()),
+                row.params(),
+                Collections.max(List.of(
+                        times(
+                                Math.min(1, options.getWarmupIterations().get()),
+                                options.getWarmupTime().get()),
+                        times(1, options.getMeasurementTime().get()))));
+    }
+
     /** Returns the rows of a plan. What the user has not set comes from the annotations, with the times that a link or a queue needs. */
     static List<JmhRow> of(final SuitePlan plan, final JmhCommandLine commandLine) {
         final List<JmhRow> rows = new ArrayList<>();
@@ -46,7 +64,9 @@ record JmhRow(PlannedRow row, Options options) {
                         .mode(mode)
                         .jvmArgsPrepend(pluginArguments(plan, row))
                         .jvmArgs(BenchmarkJvm.override(
-                                        List.copyOf(entry.getJvmArgs().orElse(List.of())), commandLine.jvmArgs())
+                                        List.copyOf(entry.getJvmArgs().orElse(List.of())),
+                                        BenchmarkJvm.inherit(
+                                                JvmCommand.current().options(), commandLine.jvmArgs()))
                                 .toArray(String[]::new))
                         .jvmArgsAppend();
                 if (mode != entry.getMode()) {
@@ -103,6 +123,14 @@ record JmhRow(PlannedRow row, Options options) {
         if (usesLink) {
             options.addProfiler(LinkProfiler.class);
         }
+    }
+
+    /** Returns a result without the parameters that do not apply to the row, so that it matches that of {@code fizeau run}. */
+    RunResult withPlannedParams(final RunResult result) {
+        final List<String> names = result.getParams().getParamsKeys().stream()
+                .filter(row.params()::containsKey)
+                .toList();
+        return new RunResult(JmhJson.withOnly(result.getParams(), names), result.getBenchmarkResults());
     }
 
     /** Returns the time of all iterations. */

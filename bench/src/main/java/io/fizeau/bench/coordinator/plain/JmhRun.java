@@ -67,9 +67,10 @@ record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows) {
                 err.println((i == 0 ? describe() + '\n' : "") + "[" + (i + 1) + '/' + rows.size() + "] "
                         + rows.get(i).row());
             }
-            if (results.addAll(new Runner(
-                            rows.get(i).options(), commandLine.needsJmhOutput() ? jmhFormat : new QuietJmhFormat(err))
-                    .run())) {
+            final Runner runner = new Runner(
+                    rows.get(i).options(), commandLine.needsJmhOutput() ? jmhFormat : new QuietJmhFormat(err));
+            for (final RunResult result : runner.run()) {
+                results.add(rows.get(i).withPlannedParams(result));
                 file.ifPresent(
                         name -> ResultFormatFactory.getInstance(format, name).writeOut(results));
             }
@@ -78,7 +79,7 @@ record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows) {
             if (commandLine.needsJmhOutput()) {
                 jmhFormat.printSummary(results);
             }
-            JmhResultTable.lines(results).forEach(out::println);
+            JmhResultTable.lines(results, commandLine).forEach(out::println);
             file.ifPresent(name -> err.println("All results are in " + name + '.'));
         }
         return rows.size() - results.size();

@@ -69,6 +69,13 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
                         "-p " + name + " is not a parameter of the selected benchmarks; -lp lists them."
                                 + CommandErrors.suggestion(name, knownParams));
             }
+            if (isOnlyForFizeauRun(name)) {
+                throw TransportException.badRequest(
+                        "-p " + name + " is not supported: use 'fizeau run' with " + Params.OPTION_BY_PARAM.get(name));
+            }
+        }
+        if (commandLine.params().getOrDefault(Params.SERVER, List.of()).size() > 1) {
+            throw TransportException.badRequest("-p server takes one value: run the jar once for each");
         }
         final List<SuitePlan> plans = new ArrayList<>();
         final Set<String> skipped = new LinkedHashSet<>();
@@ -116,6 +123,10 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
         final SuitePlanner planner =
                 new SuitePlanner(BenchmarkCatalog.installed(), variant -> Transports.installed(), PlannedWorkload.NONE);
         return (SuitePlan) Planner.plan(experiment.withJmh(jmh), planner, host).rows();
+    }
+
+    private static boolean isOnlyForFizeauRun(final String param) {
+        return Params.OPTION_BY_PARAM.containsKey(param) && !KEYS_BY_PARAM.containsKey(param);
     }
 
     /** Replaces the options of {@code fizeau run} in a message of the planner. */
@@ -180,7 +191,9 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
                             .map(row -> row.params().getOrDefault(name, defaults.get(0)))
                             .distinct()
                             .toList();
-                    lines.add("  param \"" + name + "\" = {" + String.join(", ", values) + '}');
+                    if (!isOnlyForFizeauRun(name)) {
+                        lines.add("  param \"" + name + "\" = {" + String.join(", ", values) + '}');
+                    }
                 });
             }
         }

@@ -25,6 +25,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.RequestOptions;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.results.cli.CommandErrors;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
@@ -126,7 +127,8 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
         for (final SelectedParam param : selectedParams()) {
             final String hint = Params.OPTION_BY_PARAM.containsKey(param.name())
                     ? ""
-                    : "; their parameters are " + settableParams(param.targets());
+                    : "; their parameters are " + String.join(", ", settableParams(param.targets())) + '.'
+                            + CommandErrors.suggestion(param.name(), settableParams(param.targets()));
             rejectIf(
                     param.accepting().isEmpty(),
                     param.key(),

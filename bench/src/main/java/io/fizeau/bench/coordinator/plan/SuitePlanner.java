@@ -11,6 +11,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TAIL_DURATIO
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
@@ -135,6 +136,14 @@ public final class SuitePlanner implements RowCatalog {
                 .map(Suites.forPlanning(row.benchmark())::primingTime)
                 .map(time -> arguments.withPriming(Suites.forPlanning(row.benchmark()), time))
                 .orElse(arguments));
+        jmhByRow.forEach((row, arguments) -> ExperimentException.check(
+                ExperimentYaml.JMH,
+                () -> JmhArguments.checkRow(
+                        arguments.options(),
+                        row.benchmark(),
+                        catalog.params(row.benchmark()),
+                        row.params(),
+                        arguments.maxIterationTime(Suites.forPlanning(row.benchmark())))));
         final Function<PlannedRow, JmhArguments> jmh = row -> Objects.requireNonNull(jmhByRow.get(row));
         final List<List<PlannedRow>> scenarios = TransportRows.scenarios(rows, request.variants());
         final SlicePlan slices = SlicePlan.of(request, scenarios, jmh, registry);
@@ -358,7 +367,7 @@ public final class SuitePlanner implements RowCatalog {
             return jmh;
         }
         final List<String> arguments = new ArrayList<>(settings.jmh());
-        arguments.addAll(List.of("-r", timeMs + "ms"));
+        arguments.addAll(List.of("-r", timeMs % 1_000 == 0 ? timeMs / 1_000 + "s" : timeMs + "ms"));
         return JmhArguments.parse(arguments, settings.warmup());
     }
 

@@ -130,7 +130,7 @@ class AdviceTest {
                 case RUN -> accepts(ExperimentKind.SUITES, option);
                 case SWEEP -> accepts(ExperimentKind.SWEEP, option);
                 case JAR -> accepts(ExperimentKind.JAR, option);
-                case PLAIN -> new CommandLineOptions(option, "5").getIncludes().isEmpty();
+                case PLAIN -> new CommandLineOptions(option, "50").getIncludes().isEmpty();
             };
         } catch (CommandLineOptionException | TransportException rejected) {
             return false;
@@ -144,8 +144,8 @@ class AdviceTest {
                             .anyMatch(key -> key.appliesTo(kind) && key.option().equals(option));
         }
         return kind == ExperimentKind.JAR
-                ? JarArguments.parse(List.of(option, "5")).withoutJvmOptions().contains(option)
-                : DryRun.of(home, kind.command(), "--transports=tcp-nio", "--suites=openloop", "--", option, "5")
+                ? JarArguments.parse(List.of(option, "50")).withoutJvmOptions().contains(option)
+                : DryRun.of(home, kind.command(), "--transports=tcp-nio", "--suites=openloop", "--", option, "50")
                                 .status()
                         == 0;
     }

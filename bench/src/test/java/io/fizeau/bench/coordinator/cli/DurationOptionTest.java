@@ -22,12 +22,12 @@ class DurationOptionTest {
             value = {
                 "seed: 1 | --suites openloop | 4 rounds | 1 x 7500 ms",
                 "seed: 1 | --suites openloop --against self | 4 rounds | 1 x 7500 ms",
-                "seed: 1 | --suites openloop --rounds 2 -- -i 3 | 2 rounds | 3 x 5000 ms",
+                "seed: 1 | --suites openloop --rounds 2 -- -i 3 | 2 rounds | 3 x 5 s",
                 "seed: 1 | --suites openloop --preset thorough | 20 rounds | 1 x 10 s",
                 "seed: 1 | --suites openloop -- -r 2s | 4 rounds | 1 x 2 s",
                 "seed: 1 | --suites openloop --duration 2s | 4 rounds | 1 x 500 ms",
                 "seed: 1 | --suites roundtrip --no-slices | 6 rounds | 1 x 1 s",
-                "seed: 1 | --suites roundtrip --no-slices --duration 1m | 6 rounds | 1 x 10000 ms",
+                "seed: 1 | --suites roundtrip --no-slices --duration 1m | 6 rounds | 1 x 10 s",
                 "duration: 1m | --suites openloop -- -r 2s | 4 rounds | 1 x 2 s",
                 "jmh: -r 2s | --suites openloop --duration 2s | 4 rounds | 1 x 500 ms",
                 "perSuite: {openloop: {jmh: -r 2s}} | --suites openloop --duration 2s | 4 rounds | 1 x 500 ms"

@@ -111,8 +111,7 @@ class RunCommandIT {
     @Test
     @Tag("ci")
     void shouldNameTheTimeLimitAndTheLogWhenAnIterationDoesNotEnd() throws IOException, InterruptedException {
-        // Without -si false, JMH waits for the benchmark method before it checks its timeout.
-        try (FizeauProcess fizeau = run("TinyBenchmark.stuck", 1, List.of("-to", "2s", "-si", "false"))) {
+        try (FizeauProcess fizeau = run("TinyBenchmark.stuck", 1, List.of("-to", "2s"))) {
             assertThat(fizeau.exitStatus()).isEqualTo(1);
 
             assertThat(json("manifest.json").get("forks").get(0).get("reason").asText())

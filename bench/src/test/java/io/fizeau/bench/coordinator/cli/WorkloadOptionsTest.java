@@ -75,7 +75,7 @@ class WorkloadOptionsTest {
                 Files.writeString(home.resolve("e.yaml"), "transports: tcp-nio,uds\nreplay: small.csv\nspeed: 2");
 
         assertThat(dryRun("run " + experiment).plan())
-                .contains("(4 rows) 2/s", "1 x 2000 ms measurement", "not sliced")
+                .contains("(4 rows) 2/s", "1 x 2 s measurement", "not sliced")
                 .doesNotContain("a fork replays");
         assertThat(dryRun("run " + experiment + " --speed 0.1").plan())
                 .contains("a fork replays the first 30.0 s of 40.0 s", "-r 40s");

@@ -38,7 +38,7 @@ class BenchmarksMainIT {
             entry("-wi 1", "Warmup: 1 iterations"),
             entry("-w 120ms", "120 ms each"),
             entry("-to 77s", "Timeout: 77 s"),
-            entry("-bm thrpt", "thrpt"),
+            entry("-bm thrpt", "mode thrpt"),
             entry("-tu ms", "ops/ms"),
             entry("-gc true", "System.gc()"),
             entry("-foe true", "Result"),
@@ -69,7 +69,6 @@ class BenchmarksMainIT {
             "-to",
             "-prof",
             "-gc",
-            "-si",
             "-jvm",
             "-jvmArgs",
             "-jvmArgsAppend",
@@ -85,6 +84,9 @@ class BenchmarksMainIT {
 
             List<Row> rows = RunReader.read(directory.resolve("result.json")).rows();
             assertThat(rows).hasSize(1);
+            assertThat(rows.get(0).key().params())
+                    .as("the parameters with which 'fizeau run' stores the row")
+                    .containsOnlyKeys("transport", "messageBytes", "server", "service", "clientCpu", "serverCpu");
             String median = NumberFormats.duration(
                     RowMetrics.value(rows.get(0), Metrics.P50).value());
             assertThat(jar.out())
@@ -153,6 +155,12 @@ class BenchmarksMainIT {
     }
 
     @Test
+    void shouldPrintARateInAnotherMode() throws IOException, InterruptedException {
+        assertThat(output("throughput -p transport=inproc -bm avgt" + SHORT, 0))
+                .containsPattern("\ninproc +~?[\\d.]+[kM]?/s");
+    }
+
+    @Test
     void shouldApplyOrRefuseEveryOptionOfJmh() throws IOException, InterruptedException {
         List<String> all = Stream.of(EFFECTS.keySet(), LISTINGS.keySet(), REFUSED)
                 .flatMap(Collection::stream)
@@ -176,6 +184,9 @@ class BenchmarksMainIT {
                     .contains("is not supported")
                     .hasLineCount(1);
         }
+        assertThat(DryRun.of(directory, "run", "--suites", "openloop", "--", "-prof", "jfr")
+                        .error())
+                .contains("--flamegraph");
         for (String option : all) {
             if (!FOR_FIZEAU_RUN.contains(option)) {
                 assertThat(DryRun.of(directory, "run", "--", option, "2").error())
@@ -232,7 +243,7 @@ class BenchmarksMainIT {
                 start(copy, "roundtrip -p transport=http2 -v NORMAL -jvmArgsPrepend -Dmine=1" + SHORT)) {
             assertThat(jar.exitStatus()).as(jar::err).isZero();
 
-            assertThat(jar.out()).contains("-Dmine=1", "Round trip, 32 B");
+            assertThat(jar.out()).contains("-Dmine=1", "-Dinherited=1", "Round trip, 32 B");
         }
     }
 
@@ -253,7 +264,8 @@ class BenchmarksMainIT {
 
     private FizeauProcess start(Path jar, String arguments) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = new ArrayList<>(List.of(java, "-Djmh.ignoreLock=true", "-jar", jar.toString()));
+        List<String> command =
+                new ArrayList<>(List.of(java, "-Djmh.ignoreLock=true", "-Dinherited=1", "-jar", jar.toString()));
         command.addAll(List.of(arguments.split(" ")));
         return FizeauProcess.start(directory, new ProcessBuilder(command).directory(directory.toFile()));
     }

@@ -66,6 +66,10 @@ class BenchmarksMainTest {
                 "roundtrip -t 2         | use the suite connections",
                 "roundtrip -ptransprot=udp | Did you mean 'transport'?",
                 "roundtrip -p transport=absent | unknown transport 'absent'",
+                "roundtrip -p server=process,thread | takes one value",
+                "roundtrip -p payload=x | use 'fizeau run' with --payload",
+                "roundtrip -r 2s -to 1s | must exceed the longest iteration",
+                "openloop -prof jfr     | fizeau run --flamegraph",
                 "roundtrip -rff /absent/r.csv | cannot write",
                 "recovery               | fizeau run --suites recovery"
             })

@@ -4,11 +4,13 @@ import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
 
 /** Trivial benchmarks for testing the runner. */
 @State(Scope.Thread)
@@ -39,7 +41,13 @@ public class TinyBenchmark {
 
     @Benchmark
     @BenchmarkMode(Mode.Throughput)
-    public void stuck() throws InterruptedException {
-        TimeUnit.HOURS.sleep(1);
+    public void stuck(StuckState state) {}
+
+    @State(Scope.Thread)
+    public static class StuckState {
+        @TearDown(Level.Iteration)
+        public void hang() throws InterruptedException {
+            TimeUnit.HOURS.sleep(1);
+        }
     }
 }

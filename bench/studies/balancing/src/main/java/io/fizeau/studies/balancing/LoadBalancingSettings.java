@@ -35,6 +35,8 @@ record LoadBalancingSettings(
 
     private static final Option<ServerFault> FAULT =
             Option.choice("fault", ServerFault.class, ServerFault.NONE, "the fault of one server");
+    private static final Option<Integer> SERVERS =
+            Option.integer("servers", 1, 1, MAX_SERVERS, "the number of servers");
     private static final Option<Integer> CLIENTS = Option.integer("clients", 1, 1, 10_000, "the number of clients");
     private static final Option<Duration> STALE = Option.duration(
             "stale",
@@ -44,7 +46,7 @@ record LoadBalancingSettings(
             "the max age of an outstanding-request count");
 
     LoadBalancingSettings {
-        TransportException.requireInRange("servers", serverCount, 1, MAX_SERVERS);
+
         BalancingPolicies.newSelectors(policy, clientCount, seed);
         final double capacity = capacity(serverCount, fault);
         if (!(load > 0)) {
@@ -74,7 +76,7 @@ record LoadBalancingSettings(
         try {
             return new LoadBalancingSettings(
                     params.getOrDefault("policy", "random"),
-                    Integer.parseInt(params.get("servers")),
+                    SERVERS.parse(params.getOrDefault(SERVERS.name(), "")),
                     FAULT.parse(params.getOrDefault(FAULT.name(), FAULT.defaultText())),
                     CLIENTS.parse(params.getOrDefault(CLIENTS.name(), CLIENTS.defaultText())),
                     STALE.parse(params.getOrDefault(STALE.name(), STALE.defaultText()))
@@ -84,8 +86,7 @@ record LoadBalancingSettings(
                     Integer.parseInt(params.get("messageBytes")),
                     seed);
         } catch (final NumberFormatException e) {
-            throw TransportException.badRequest(
-                    "servers=" + params.get("servers") + " and load=" + params.get("load") + " must be numbers", e);
+            throw TransportException.badRequest("load=" + params.get("load") + " must be a fraction, such as 0.9", e);
         }
     }
 

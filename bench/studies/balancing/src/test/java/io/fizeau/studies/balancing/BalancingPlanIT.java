@@ -23,7 +23,7 @@ class BalancingPlanIT {
                 "run --suites caching -- -p cache=200% | cache=200",
                 "run --suites caching -- -p cache=10 | must be a percentage",
                 "sweep --suites balancing | cannot be swept",
-                "run --suites balancing -- -p load=much | must be numbers"
+                "run --suites balancing -- -p load=much | must be a fraction"
             })
     void shouldNameTheReasonOfARejection(String arguments, String reason) {
         assertThat(DryRun.of(home, arguments.split(" ")).error()).contains(reason);

@@ -90,8 +90,8 @@ class LoadBalancingLoopIT {
     @CsvSource({
         "policy,nonsense,must be one of",
         "load,1,no steady state",
-        "load,much,must be numbers",
-        "servers,0,from 1"
+        "load,much,must be a fraction",
+        "servers,0,takes 1 to"
     })
     void shouldRejectInvalidParametersBeforeMeasuring(
             final String name, final String value, final String expectedMessage) {

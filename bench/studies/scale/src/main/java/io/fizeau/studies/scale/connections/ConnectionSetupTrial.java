@@ -75,8 +75,7 @@ public final class ConnectionSetupTrial extends Trial {
     /** Returns whether the priming was complete. Plain JMH has no adaptive warm-up, and could not mark a cold row. */
     private boolean prime(final IterationParams warmUp) {
         final long fixedMs = warmUp.getCount() * warmUp.getTime().convertTo(TimeUnit.MILLISECONDS);
-        final boolean isWanted = !BenchProperties.warmUpLimit().isZero()
-                || fixedMs >= Suite.MIN_PRIMED_WARM_UP.toMillis()
+        final boolean isWanted = Suite.isPrimed(Duration.ofMillis(fixedMs), BenchProperties.warmUpLimit())
                 || (isEncrypted() && BenchProperties.read().notesFile().isEmpty());
         setupLoad.advance(VERIFIED_CONNECTIONS);
         final boolean isComplete = fixture.prime(
