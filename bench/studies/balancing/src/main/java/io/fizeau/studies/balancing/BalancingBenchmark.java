@@ -28,7 +28,6 @@ import org.openjdk.jmh.infra.IterationParams;
 @Warmup(iterations = 1, time = 1)
 @Measurement(iterations = 1, time = 10)
 public class BalancingBenchmark extends SimulatedServersParams {
-
     private static final int KILL_TIME_DIVISOR = 2;
 
     /** The policy: random, round-robin, least-outstanding, two-choices, hedged, tied, or a custom one. */

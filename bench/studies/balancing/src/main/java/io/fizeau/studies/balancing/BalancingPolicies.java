@@ -18,7 +18,7 @@ public final class BalancingPolicies {
     private BalancingPolicies() {}
 
     /**
-     * Creates one selector per client.
+     * Returns the selector of each client.
      *
      * @param spec the policy name with any options, such as {@code two-choices} or {@code hedged?after=5ms}.
      * @param clientCount the number of clients.
@@ -36,8 +36,11 @@ public final class BalancingPolicies {
                 .orElseThrow(() -> TransportException.badRequest("policy=" + part.name() + " must be one of "
                         + policies.stream().map(BalancingPolicy::name).collect(Collectors.joining(", "))));
         final Settings settings = Settings.of(part.name(), policy.options(), part.options());
+        final ServerSelector first = policy.newSelector(settings, SplitMix64.mix(seed));
         return IntStream.range(0, clientCount)
-                .mapToObj(client -> policy.newSelector(settings, SplitMix64.mix(seed + client)))
+                .mapToObj(client -> client == 0 || first.isShareable()
+                        ? first
+                        : policy.newSelector(settings, SplitMix64.mix(seed + client)))
                 .toList();
     }
 
@@ -276,6 +279,11 @@ public final class BalancingPolicies {
         }
 
         @Override
+        public boolean isShareable() {
+            return true;
+        }
+
+        @Override
         public long duplicateDelayNs() {
             requestCount++;
             if (fixedDelayNs >= 0) {
@@ -318,6 +326,11 @@ public final class BalancingPolicies {
             super("tied", seed -> new RandomSelector(seed) {
                 @Override
                 public boolean avoidsBusyServers() {
+                    return true;
+                }
+
+                @Override
+                public boolean isShareable() {
                     return true;
                 }
 

@@ -26,7 +26,6 @@ import org.openjdk.jmh.infra.IterationParams;
 @Warmup(iterations = 1, time = 2)
 @Measurement(iterations = 1, time = 10)
 public class CachingBenchmark extends SimulatedServersParams {
-
     /** The cache capacity, as a percentage of the keys. */
     @Param({"0%", "1%", "10%"})
     public String cache;

@@ -46,7 +46,6 @@ record LoadBalancingSettings(
             "the max age of an outstanding-request count");
 
     LoadBalancingSettings {
-
         BalancingPolicies.newSelectors(policy, clientCount, seed);
         final double capacity = capacity(serverCount, fault);
         if (!(load > 0)) {

@@ -39,9 +39,9 @@ record QueueTimes(Duration iteration, long transientDelayNs) {
         final double meanCount =
                 requestsByServer.stream().mapToLong(Long::longValue).average().orElseThrow();
         final boolean isSkewed = Collections.max(requestsByServer) > meanCount + SKEW_DEVIATIONS * Math.sqrt(meanCount);
+        final ServerSelector selector = settings.newSelectors().get(0);
         final boolean sharesLoad = settings.fault() == ServerFault.DIES
-                || (settings.clientCount() == 1
-                        && settings.newSelectors().get(0).avoidsBusyServers());
+                || (selector.avoidsBusyServers() && (settings.clientCount() == 1 || selector.isShareable()));
         final List<Double> slowdowns = settings.slowdowns();
         double length = 0;
         double varianceNs = 0;

@@ -1,6 +1,6 @@
 package io.fizeau.studies.balancing;
 
-/** Selects servers for one client. Used by a single thread. Must not allocate in the steady state. */
+/** Selects servers for one client, or for all if it is {@linkplain #isShareable shareable}. Used by a single thread. Must not allocate in the steady state. */
 public interface ServerSelector {
     /** The delay that disables duplicates. */
     long NEVER = Long.MAX_VALUE;
@@ -27,6 +27,14 @@ public interface ServerSelector {
 
     /** Returns whether a slow server gets less work, so that it is not overloaded before the others. Such a policy settles sooner. */
     default boolean avoidsBusyServers() {
+        return false;
+    }
+
+    /**
+     * Returns whether the selectors of all clients converge to the same behaviour, because they ignore their client's outstanding
+     * requests. One selector then serves all clients, so it reaches its steady state as soon as that of a single client.
+     */
+    default boolean isShareable() {
         return false;
     }
 

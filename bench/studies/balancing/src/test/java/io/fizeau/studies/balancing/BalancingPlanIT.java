@@ -35,6 +35,7 @@ class BalancingPlanIT {
             value = {
                 "-- -p load=0.9 | 1 x 10 s measurement",
                 "--duration 10s | 6 of 12 rows will get no verdict: the steady state needs --duration 20s",
+                "-- -p policy=tied -p fault=slow -p load=0.933 -p clients=2 | 1 of 1 row will get no verdict",
                 "--duration 20s | which the plan includes",
                 "-- -p load=0.9 -p service=exponential:100ms | needs --duration 1916s"
             })

@@ -51,6 +51,14 @@ class BalancingQueueingModelTest {
         assertThat(outcome.expectedNs()).isCloseTo(outcome.latencies().meanNs(), Percentage.withPercentage(0.1));
     }
 
+    /** Each client sends only five requests, from which it could not estimate a p95. */
+    @Test
+    void shouldHedgeOneInTwentyRequestsWithManyClients() {
+        final BalancingResult outcome = new Simulation("hedged", 10, 10_000, 0).run(0.5, 50_000);
+
+        assertThat((double) outcome.duplicates() / outcome.requests()).isCloseTo(0.05, within(0.01));
+    }
+
     /** P(T > t) = S(t) S(t - d): with d = p95, p99 falls from 4.61 to 3.80 and p99.9 from 6.91 to 4.95. */
     @Test
     void shouldShortenTheTailByHedging() {
