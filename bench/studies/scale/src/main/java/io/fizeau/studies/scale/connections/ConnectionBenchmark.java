@@ -10,7 +10,6 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
@@ -34,8 +33,6 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * connection, because in that benchmark the measuring thread itself blocks in the read.
  */
 public class ConnectionBenchmark extends BaseBenchmark {
-    private static final int BATCH_SIZE = 500;
-
     /**
      * The parameters shared by all benchmarks.
      *
@@ -126,14 +123,13 @@ public class ConnectionBenchmark extends BaseBenchmark {
     }
 
     /**
-     * Waits for a batch of responses across all connections. The secondary result {@code service} is the round-trip
+     * Waits for the next response on any connection. The secondary result {@code service} is the round-trip
      * time, and {@code memory} the memory per connection on each side.
      *
      * @return the number of responses awaited in this iteration.
      */
     @Benchmark
-    @OperationsPerInvocation(BATCH_SIZE)
     public long echoed(final MultiConnectionEchoState state) {
-        return state.trial.advance(BATCH_SIZE);
+        return state.trial.advance(1);
     }
 }

@@ -38,6 +38,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
     private int phase;
     private long earlyResponseCount; // responses that arrived before start() returned
     private long targetCount;
+    private long arrivedCount; // as last read, so that a surplus is consumed without reading other threads' counters
 
     /**
      * Opens one connection per client thread.
@@ -96,6 +97,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
     private void begin(final MessageCheck check, final long maxMessagesPerConnection) {
         phaseState.start(++phase, check, maxMessagesPerConnection);
         targetCount = 0;
+        arrivedCount = 0;
         earlyResponseCount = 0;
         runOnAllWorkers(worker -> worker.begin(check));
     }
@@ -120,8 +122,9 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
     void startWithLeadIn() {
         phaseState.isRecording = false;
         start();
-        advance((long) UNRECORDED_MESSAGES * connectionCount);
-        restartCount();
+        // Over a link, responses come in bursts. An iteration ends with the first response of a burst, so it starts
+        // with one too.
+        advance((long) UNRECORDED_MESSAGES * connectionCount + 1);
         phaseState.isRecording = true;
     }
 
@@ -135,6 +138,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
 
     private void restartCount() {
         earlyResponseCount = responseCount();
+        arrivedCount = 0;
         targetCount = 0;
     }
 
@@ -147,8 +151,9 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
      */
     public long advance(final long messageCount) {
         targetCount += messageCount;
-        while (responseCount() - earlyResponseCount < targetCount) {
+        while (arrivedCount < targetCount) {
             workers.get(0).doWork();
+            arrivedCount = responseCount() - earlyResponseCount;
             for (int i = 0; i < workerFutures.size(); i++) {
                 if (workerFutures.get(i).isDone()) {
                     await(workerFutures.get(i));
