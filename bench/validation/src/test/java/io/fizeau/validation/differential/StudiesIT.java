@@ -14,6 +14,7 @@ import io.fizeau.validation.peer.PeerLoad;
 import io.fizeau.validation.peer.PeerSample;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
@@ -51,10 +53,10 @@ class StudiesIT extends DifferentialCases {
     @Override
     Map<String, Executable> fixedCases() {
         Map<String, Executable> cases = new HashMap<>();
-        cases.put("large-cache", () -> checkCache(1_000_000, 0.8, 10));
-        cases.put("full-cache", () -> checkCache(1_000_000, 0.8, 100));
-        cases.put("slow-queue", () -> checkPolicy("random", 0.9, 100_000));
-        cases.put("hedging", () -> checkPolicy("hedged", 0.9, 1_000));
+        cases.put("large-cache", () -> checkCache(1_000_000, 0.8, 10, 0));
+        cases.put("full-cache", () -> checkCache(1_000_000, 0.8, 100, 0));
+        cases.put("slow-queue", () -> checkPolicy("random", 0.9, 100_000, 1));
+        cases.put("hedging", () -> checkPolicy("hedged", 0.9, 1_000, 10_000));
         cases.put("slow-server", this::checkSlowServer);
         cases.put("lossy-open-loop", this::checkLossyOpenLoop);
         cases.put("prompt-accept", this::checkPromptAccept);
@@ -75,23 +77,30 @@ class StudiesIT extends DifferentialCases {
             case 1, 2, 3, 4, 5, 6 -> checkDrawnQueue(random, POLICIES.get(number % POLICIES.size()));
             case 7, 8, 9, 10 -> checkCommit(random, CLUSTERS.get(number % CLUSTERS.size()));
             case 11, 12, 13, 14 ->
-                checkCache((int) logUniform(random, 1e3, 1e6), random.nextInt(16) / 10.0, (int)
-                        logUniform(random, 1, 101));
+                checkCache(
+                        (int) logUniform(random, 1e3, 1e6),
+                        random.nextInt(16) / 10.0,
+                        (int) logUniform(random, 1, 101),
+                        number % 2 * Math.round(logUniform(random, 100, 100_000)));
             case 15, 16 -> checkCompression(random, number % 2 == 0 ? "lz4" : "zstd");
             default -> checkHandshake(oneOf(random, "tls-nio", "tls-blocking"), (int) logUniform(random, 32, 8_192));
         }
     }
 
-    private void checkCache(int keys, double zipf, int percent) throws Exception {
+    /** By default, ten servers with a service time of 1 ms get 9,000 requests per second. A TTL of 0 is none. */
+    private void checkCache(int keys, double zipf, int percent, long ttlMs) throws Exception {
         double hitRatio = fizeau(
-                        "run --suites caching -- -p keys=%s -p zipf=%s -p cache=%s%%  -p expiry=0s",
-                        keys, zipf, percent)
+                        "run --suites caching -- -p keys=%s -p zipf=%s -p cache=%s%% -p expiry=%sms",
+                        keys, zipf, percent, ttlMs)
                 .value("caching:hits");
         double[] weights = IntStream.rangeClosed(1, keys)
                 .mapToDouble(rank -> Math.pow(rank, -zipf))
                 .toArray();
         Arrays.parallelPrefix(weights, Double::sum);
+        AtomicLong nowNs = new AtomicLong();
         Cache<Integer, Boolean> cache = Caffeine.newBuilder()
+                .ticker(nowNs::get)
+                .expireAfterWrite(ttlMs == 0 ? Duration.ofDays(365) : Duration.ofMillis(ttlMs))
                 .executor(Runnable::run)
                 .maximumSize((long) keys * percent / 100)
                 .build();
@@ -99,6 +108,7 @@ class StudiesIT extends DifferentialCases {
         int counted = 2_000_000;
         int hits = 0;
         for (int remaining = 5 * counted + 50 * keys; remaining > 0; remaining--) {
+            nowNs.addAndGet((long) (1e9 / 9_000 * random.nextExponential()));
             int key = Arrays.binarySearch(weights, random.nextDouble(weights[keys - 1]));
             if (cache.getIfPresent(key) == null) {
                 cache.put(key, true);
@@ -117,13 +127,15 @@ class StudiesIT extends DifferentialCases {
             load = random.nextInt(30, 91) / 100.0;
             serviceUs = Math.round(logUniform(random, 1e3, 1e5));
         } while (2 * (1 + load) / load / Math.pow(0.07 * (1 - load), 2) * serviceUs / QueueSimulation.SERVERS > 120e6);
-        checkPolicy(policy, load, serviceUs);
+        // The references have one client, which is the same as many if the policy keeps no state about the servers.
+        boolean isStateless = List.of("random", "hedged", "tied").contains(policy);
+        checkPolicy(policy, load, serviceUs, isStateless ? (int) logUniform(random, 1, 10_000) : 1);
     }
 
-    private void checkPolicy(String policy, double load, long serviceUs) throws Exception {
+    private void checkPolicy(String policy, double load, long serviceUs, int clients) throws Exception {
         CommandResult result = fizeau(
-                "run --suites balancing -- -p policy=%s -p load=%s -p service=exponential:%sus",
-                policy, load, serviceUs);
+                "run --suites balancing -- -p policy=%s -p load=%s -p service=exponential:%sus -p clients=%s",
+                policy, load, serviceUs, clients);
         double expectedUs = serviceUs
                 * (policy.equals("random") ? 1 / (1 - load) : new QueueSimulation(policy, load).meanLatency());
         assertBetween(result.value("balancing:mean") / 1e3 / expectedUs, 0.8, 1.2);
@@ -155,6 +167,15 @@ class StudiesIT extends DifferentialCases {
         CommandResult result =
                 fizeau("run --suites ConnectionBenchmark.echoed --transports tcp-nio -- -p connections=10000");
         assertBetween(result.value("throughput") * result.secondary("service") / 1e9, 9_500, 10_500);
+        for (int connections : List.of(1, 500)) { // over a link, responses come in bursts
+            result = fizeau(
+                    "run --suites ConnectionBenchmark.echoed --transports tcp-nio --impair delay=150ms -- -p connections=%s -r 1s",
+                    connections);
+            assertBetween(
+                    result.value("throughput") * result.secondary("service") / 1e9,
+                    0.95 * connections,
+                    1.05 * connections);
+        }
         for (String transport : List.of("tcp-nio", "tcp-blocking")) {
             result = fizeau("run --suites ConnectionBenchmark.handshakes --transports %s -- -p inFlight=64", transport);
             assertBetween(result.value("throughput") * result.secondary("service") / 1e9, 0.9 * 64, 1.1 * 64);
