@@ -74,8 +74,8 @@ final class RateRules {
     /** From this share of the time per message, the harness's own work hides the cost of the transport. */
     private static final double HARNESS_SHARE = 0.5;
 
-    /** Twice the window gives twice the rate if it is the only limit, and the same rate if it is none. */
-    private static final double MIN_WINDOW_GAIN = 1.5;
+    /** Twice the window gives twice the rate if it is the only limit. A cluster that saturates below 85% of the window gains less than this. */
+    private static final double MIN_WINDOW_GAIN = 1.7;
 
     private RateRules() {}
 
