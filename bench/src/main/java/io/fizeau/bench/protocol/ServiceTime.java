@@ -143,6 +143,6 @@ public final class ServiceTime {
     }
 
     private static TransportException unknownFormError(final String text) {
-        return TransportException.badRequest("service=" + text + " is unknown: the known ones are " + KNOWN_FORMS);
+        return TransportException.badRequest("service=" + text + " must have one of these forms: " + KNOWN_FORMS);
     }
 }

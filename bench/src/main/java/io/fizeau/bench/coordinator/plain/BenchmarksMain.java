@@ -72,6 +72,8 @@ public final class BenchmarksMain {
         if (options.shouldHelp()) {
             options.showHelp();
             out.println("  --plugin <path>             Your transport or layer, as for 'fizeau run'.");
+            out.println();
+            out.println("Not supported, because they would skew the results: " + JmhCommandLine.REJECTED_OPTIONS + '.');
         } else if (options.shouldListProfilers()) {
             options.listProfilers();
         } else if (options.shouldListResultFormats()) {

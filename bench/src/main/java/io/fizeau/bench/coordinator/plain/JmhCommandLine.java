@@ -27,6 +27,9 @@ import org.openjdk.jmh.util.Optional;
  */
 record JmhCommandLine(
         CommandLineOptions options, Options shared, Map<String, List<String>> params, List<String> plugins) {
+    /** What {@link #parse} always rejects, for the help. */
+    static final String REJECTED_OPTIONS = "-t, -tg, -opi, -bs, -wbs, -wm, -wmb, -si false, -bm ss";
+
     private static final String PLUGIN = "--plugin";
 
     /** Parses the arguments. Throws a {@link TransportException} for an option that would falsify the results, or have no effect. */
@@ -61,7 +64,6 @@ record JmhCommandLine(
     }
 
     private void check() {
-
         rejectIf(options.getThreads().orElse(1) != 1, "-t", JmhArguments.THREADS_HINT);
         rejectIf(options.getThreadGroups().hasValue(), "-tg", JmhArguments.THREADS_HINT);
         final String counting = "each benchmark counts its own messages";

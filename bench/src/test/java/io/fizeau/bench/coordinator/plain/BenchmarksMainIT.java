@@ -179,7 +179,9 @@ class BenchmarksMainIT {
         for (String option : LISTINGS.keySet()) {
             assertThat(output(option, 0)).contains(LISTINGS.get(option));
         }
+        String notSupported = output("-h", 0).replaceFirst("(?s).*Not supported", "");
         for (String option : REFUSED) {
+            assertThat(notSupported).containsPattern(option.split(" ", -1)[0] + "\\b");
             assertThat(output("roundtrip " + option, 2))
                     .contains("is not supported")
                     .hasLineCount(1);

@@ -63,7 +63,7 @@ class BenchmarksMainTest {
                 "(                      | is no regular expression",
                 "roundtrip -e closed    | -e excludes all",
                 "roundtrip -f many      | many",
-                "roundtrip -t 2         | use the suite connections",
+                "roundtrip -t 2         | use the suite 'connections'",
                 "roundtrip -ptransprot=udp | Did you mean 'transport'?",
                 "roundtrip -p transport=absent | unknown transport 'absent'",
                 "roundtrip -p server=process,thread | takes one value",

@@ -37,7 +37,6 @@ import org.openjdk.jmh.infra.IterationParams;
  */
 @State(Scope.Thread)
 public class CodecBenchmark extends TrialBenchmark<ClosedLoopTrial> {
-
     private static final int ORDER_COUNT = 255;
 
     /** The name of a {@link Codec}. */
