@@ -17,12 +17,15 @@ import java.util.function.Supplier;
 public final class PlainProgress implements ProgressListener {
     private static final long DETAIL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A repeated control delays its scenario's line by minutes, so it gets a line after this time without output. */
+    private static final long CONTROL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
+
     private final PrintStream out;
     private final LongSupplier clockNs;
 
     private final EtaEstimator eta;
     private int printedForks;
-    private long lastDetailNs;
+    private long lastLineNs;
 
     /**
      * Creates the progress output.
@@ -33,23 +36,24 @@ public final class PlainProgress implements ProgressListener {
         this.out = out;
         this.clockNs = clockNs;
         this.eta = eta;
+        this.lastLineNs = clockNs.getAsLong();
     }
 
     @Override
     public void onStep(final String description) {
-        lastDetailNs = clockNs.getAsLong();
-        out.println(description + " ...");
+        onMessage(description + " ...");
     }
 
     @Override
     public void onDetail(final String text) {
-        if (clockNs.getAsLong() - lastDetailNs >= DETAIL_INTERVAL_NS) {
+        if (clockNs.getAsLong() - lastLineNs >= DETAIL_INTERVAL_NS) {
             onStep(text);
         }
     }
 
     @Override
     public void onMessage(final String line) {
+        lastLineNs = clockNs.getAsLong();
         out.println(line);
     }
 
@@ -61,6 +65,9 @@ public final class PlainProgress implements ProgressListener {
     @Override
     public void onControlStart(final PlannedRow row) {
         eta.onForksStart(List.of(row));
+        if (clockNs.getAsLong() - lastLineNs >= CONTROL_INTERVAL_NS) {
+            onStep(eta.status() + row.scenarioLabel() + ": control of " + row.name());
+        }
     }
 
     @Override
@@ -78,7 +85,7 @@ public final class PlainProgress implements ProgressListener {
     public void onScenarioEnd(final Supplier<Optional<Run>> results) {
         eta.onIdle();
         results.get().ifPresent(run -> {
-            ProvisionalText.scenarioLines(run, printedForks).forEach(line -> out.println(eta.status() + line));
+            ProvisionalText.scenarioLines(run, printedForks).forEach(line -> onMessage(eta.status() + line));
             printedForks = run.manifest().forks().size();
         });
     }
