@@ -88,7 +88,9 @@ public final class ServerControlProtocol {
         final HeapWarmUp heap = new HeapWarmUp();
         final BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         for (String command = reader.readLine(); command != null; command = reader.readLine()) {
-            writeLine(out, command + ' ' + respond(command, server, heap, profiler));
+            if (!command.isEmpty()) { // an empty line is a heartbeat of a remote parent
+                writeLine(out, command + ' ' + respond(command, server, heap, profiler));
+            }
         }
     }
 

@@ -236,10 +236,11 @@ public final class ServerProcess implements BenchmarkServer {
             // The process has exited. Callers detect this through isAlive().
             return Optional.empty();
         }
-        final String response = pollResponse(timeoutMs);
-        return response != null && response.startsWith(command + ' ')
-                ? Optional.of(response.substring(command.length() + 1))
-                : Optional.empty();
+        String response;
+        do { // skips the late response to a command that timed out
+            response = pollResponse(timeoutMs);
+        } while (response != null && !response.startsWith(command + ' '));
+        return Optional.ofNullable(response).map(line -> line.substring(command.length() + 1));
     }
 
     @Override
