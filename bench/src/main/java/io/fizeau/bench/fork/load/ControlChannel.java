@@ -28,6 +28,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -96,6 +98,7 @@ public final class ControlChannel {
     private long lastResponseId = -1;
 
     // Confined to the load generator's thread.
+    private long sentRequestId = -1;
     private long progressAtLastIdle;
     private long beginTimeNs;
     private LongSupplier lossProbe = () -> 0;
@@ -135,30 +138,40 @@ public final class ControlChannel {
      */
     public static ControlChannel connect(
             final ClientContext context, final ConnectionHandler handler, final DeliveryThread deliveryThread) {
-        Connection connection = null;
+        return connectAll(context, List.of(handler), deliveryThread).get(0);
+    }
+
+    /** Like {@link #connect}, for concurrent handshakes. Returns a channel per handler, or closes all on a failure. */
+    static List<ControlChannel> connectAll(
+            final ClientContext context,
+            final List<? extends ConnectionHandler> handlers,
+            final DeliveryThread deliveryThread) {
+        final List<Connection> connections = new ArrayList<>();
         try {
-            connection = context.node().connect(context.address(), handler);
-            Connections.awaitOpen(
-                    context.node(),
-                    connection,
-                    Duration.ofNanos(context.settings().timeoutNs()));
-            if (connection.threadingMode() == ThreadingMode.INTERNAL
-                    && !context.settings().guarantees().ioModel().allowsConcurrentSend()) {
-                throw TransportException.badRequest(
-                        "threading=internal on the client requires a transport that lets one thread"
-                                + " send while another delivers: use threading=caller");
+            handlers.forEach(handler -> connections.add(context.node().connect(context.address(), handler)));
+            for (final Connection connection : connections) {
+                Connections.awaitOpen(
+                        context.node(),
+                        connection,
+                        Duration.ofNanos(context.settings().timeoutNs()));
+                if (connection.threadingMode() == ThreadingMode.INTERNAL
+                        && !context.settings().guarantees().ioModel().allowsConcurrentSend()) {
+                    throw TransportException.badRequest(
+                            "threading=internal on the client requires a transport that lets one thread"
+                                    + " send while another delivers: use threading=caller");
+                }
             }
         } catch (final TransportException e) {
-            if (connection != null) {
-                connection.close();
-            }
+            connections.forEach(Connection::close);
             final String diagnosis = context.peerMonitor().serverError();
             throw diagnosis.isEmpty()
                     ? e
                     : new TransportException(e.recoveryAction(), e.getMessage() + "; " + diagnosis, e);
         }
-        context.peerMonitor().onConnected(connection);
-        return new ControlChannel(context, connection, deliveryThread);
+        connections.forEach(context.peerMonitor()::onConnected);
+        return connections.stream()
+                .map(connection -> new ControlChannel(context, connection, deliveryThread))
+                .toList();
     }
 
     /** Returns the connection, which may be closed. */
@@ -192,6 +205,17 @@ public final class ControlChannel {
             final int newRunId,
             final int newPhase,
             final long messagesPerCredit) {
+        sendBegin(role, check, newRunId, newPhase, messagesPerCredit);
+        awaitBegin();
+    }
+
+    /** The first half of {@link #begin}, which does not wait for the server. */
+    void sendBegin(
+            final ServerRole role,
+            final MessageCheck check,
+            final int newRunId,
+            final int newPhase,
+            final long messagesPerCredit) {
         if (isEchoedByServer && role != ServerRole.ECHO) {
             throw TransportException.badRequest("the server of a client-only transport can only echo");
         }
@@ -208,6 +232,11 @@ public final class ControlChannel {
                 messagesPerCredit);
         ControlFrame.putTimeNs(requestBuffer, beginTimeNs);
         ControlFrame.addWorkload(requestBuffer, settings.workload());
+        sendAhead();
+    }
+
+    /** The second half of {@link #begin}. */
+    void awaitBegin() {
         if (!hasFixedRequest) {
             exchange();
         }
@@ -221,8 +250,20 @@ public final class ControlChannel {
      * @throws TransportException if the server does not respond in time.
      */
     public ServerProgress requestProgress() {
+        sendProgressRequest();
+        return awaitProgress();
+    }
+
+    /** The first half of {@link #requestProgress}, which does not wait for the server. */
+    void sendProgressRequest() {
+        writeQuery();
+        sendAhead();
+    }
+
+    /** The second half of {@link #requestProgress}. */
+    ServerProgress awaitProgress() {
         if (!hasFixedRequest) {
-            return query();
+            return exchange();
         }
         final long startNs = System.nanoTime();
         while (connection.flush() == SendStatus.BACK_PRESSURED) {
@@ -233,12 +274,26 @@ public final class ControlChannel {
         return new ServerProgress(0, 0, 0, 0, 0, 0);
     }
 
-    private ServerProgress query() {
+    private void writeQuery() {
         ControlFrame.writeQuery(requestBuffer, ++requestId, runId, phase);
         if (areServerCountersPaused) {
             ControlFrame.markPaused(requestBuffer);
         }
-        return exchange();
+    }
+
+    /** Tries once to send the request. {@link #exchange} handles a rejection. */
+    private void sendAhead() {
+        if (!hasFixedRequest && connection.send(requestBuffer, 0, ControlFrame.FRAME_BYTES) == SendStatus.ACCEPTED) {
+            sentRequestId = requestId;
+            connection.flush();
+        }
+    }
+
+    /** Keeps the node from starving in a loop over many connections, of which this is the given one, counted from 1. */
+    void pollNodePeriodically(final int count) {
+        if (isCallerDriven) {
+            context.pollNodePeriodically(count);
+        }
     }
 
     /**
@@ -254,7 +309,8 @@ public final class ControlChannel {
         if (!isBlocking) { // with nothing in flight, a blocking poll would wait for its whole timeout
             checkLiveness(System.nanoTime());
         }
-        query();
+        writeQuery();
+        exchange();
     }
 
     /** Requests progress without waiting; the response arrives like a credit. Returns the request ID. */
@@ -421,7 +477,7 @@ public final class ControlChannel {
 
     private ServerProgress exchange(final long timeoutNs) {
         final long startNs = System.nanoTime();
-        long sentNs = startNs - RETRY_INTERVAL_NS;
+        long sentNs = sentRequestId == requestId ? startNs : startNs - RETRY_INTERVAL_NS;
         boolean maySend = true;
         while (lastResponseId() != requestId) {
             final long nowNs = System.nanoTime();

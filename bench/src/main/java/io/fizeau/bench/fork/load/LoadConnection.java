@@ -1,13 +1,18 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.protocol.ControlFrame;
+import io.fizeau.bench.protocol.MessageCheck;
+import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.bench.protocol.SizeTag;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.message.MessageContent;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * run on the delivering thread.
  */
 public abstract class LoadConnection implements ConnectionHandler {
+    /** Fits into the accept queue of macOS, which holds 128 connections by default. */
+    private static final int MAX_CONCURRENT_CONNECTS = 64;
+
     /** The ID that distinguishes this load's messages from those of other runs. */
     protected final int runId;
 
@@ -42,6 +50,59 @@ public abstract class LoadConnection implements ConnectionHandler {
      */
     public final void connect(final DeliveryThread deliveryThread) {
         controlChannel = ControlChannel.connect(context, this, deliveryThread);
+    }
+
+    /**
+     * Like {@link #connect}, for connections of one context. Their handshakes overlap.
+     *
+     * @throws io.fizeau.core.error.TransportException if a connection times out; the caller must close all.
+     */
+    public static void connectAll(
+            final List<? extends LoadConnection> connections, final DeliveryThread deliveryThread) {
+        for (int from = 0; from < connections.size(); from += MAX_CONCURRENT_CONNECTS) {
+            final List<? extends LoadConnection> batch =
+                    connections.subList(from, Math.min(connections.size(), from + MAX_CONCURRENT_CONNECTS));
+            final LoadConnection first = batch.get(0);
+            final List<ControlChannel> channels = ControlChannel.connectAll(first.context, batch, deliveryThread);
+            for (int i = 0; i < batch.size(); i++) {
+                final LoadConnection connection = batch.get(i);
+                connection.controlChannel = channels.get(i);
+                channels.get(i).pollNodePeriodically(from + i + 1);
+            }
+        }
+    }
+
+    /**
+     * Starts an echo phase on all connections, and blocks for one round trip. See {@link ControlChannel#begin}.
+     *
+     * @throws io.fizeau.core.error.TransportException if the server does not respond in time.
+     */
+    public static void beginAll(
+            final List<? extends LoadConnection> connections, final MessageCheck check, final int phase) {
+        forEachChannel(
+                connections, channel -> channel.sendBegin(ServerRole.ECHO, check, connections.get(0).runId, phase, 0));
+        forEachChannel(connections, ControlChannel::awaitBegin);
+    }
+
+    /**
+     * Returns the server's counters for each connection, and blocks for one round trip.
+     *
+     * @throws io.fizeau.core.error.TransportException if the server does not respond in time.
+     */
+    public static List<ServerProgress> requestProgress(final List<? extends LoadConnection> connections) {
+        final List<ServerProgress> progress = new ArrayList<>(connections.size());
+        forEachChannel(connections, ControlChannel::sendProgressRequest);
+        forEachChannel(connections, channel -> progress.add(channel.awaitProgress()));
+        return progress;
+    }
+
+    private static void forEachChannel(
+            final List<? extends LoadConnection> connections, final Consumer<ControlChannel> action) {
+        for (int i = 0; i < connections.size(); i++) {
+            final ControlChannel channel = connections.get(i).controlChannel();
+            action.accept(channel);
+            channel.pollNodePeriodically(i + 1);
+        }
     }
 
     /** Returns the control channel; available after {@link #connect}. */

@@ -7,7 +7,6 @@ import io.fizeau.bench.protocol.DeliveryCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
-import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.ConnectionState;
@@ -159,9 +158,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         phaseState.open(phase, check);
         pollCount = -sumOverReceivers(receiver -> receiver.pollCount);
         usefulPollCount = -sumOverReceivers(receiver -> receiver.usefulPollCount);
-        for (final OpenLoopConnection connection : connections) {
-            connection.controlChannel().begin(ServerRole.ECHO, check, context.runId(), phase, 0);
-        }
+        LoadConnection.beginAll(connections, check, phase);
         startNs = System.nanoTime();
     }
 
@@ -279,10 +276,8 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         trackers.forEach(ResponseTracker::close);
         serverCorruptCount = 0;
         DeliveryCounts atServer = DeliveryCounts.NONE;
-        for (final OpenLoopConnection connection : connections) {
-            // The control response is handled on the delivering thread, so that thread has finished recording this
-            // phase.
-            final ServerProgress server = connection.controlChannel().requestProgress();
+        // A control response is handled on the delivering thread, so that thread has finished recording this phase.
+        for (final ServerProgress server : LoadConnection.requestProgress(connections)) {
             serverCorruptCount += server.corrupt();
             atServer = atServer.plus(new DeliveryCounts(0, server.duplicated(), server.reordered()));
         }
@@ -295,7 +290,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     private void awaitBacklog() {
         final long responsesAtDeadline = responseCount();
         try {
-            connections.forEach(connection -> connection.controlChannel().requestProgress());
+            LoadConnection.requestProgress(connections);
         } catch (final TransportException e) {
             if (responseCount() == responsesAtDeadline
                     || firstControlChannel().connection().state() == ConnectionState.CLOSED) {
@@ -476,14 +471,13 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
             trackers.add(new ResponseTracker(sender, trackerCount, loopSettings.connections()));
         }
         for (int i = 0; i < loopSettings.connections(); i++) {
-            final OpenLoopConnection connection =
-                    new OpenLoopConnection(context, phaseState, trackers.get(i % trackerCount), sizeClasses);
-            connections.add(connection);
-            connection.connect(
-                    loopSettings.responseThread() == ResponseThread.RECEIVER
-                            ? DeliveryThread.RECEIVER
-                            : DeliveryThread.LOOP);
+            connections.add(new OpenLoopConnection(context, phaseState, trackers.get(i % trackerCount), sizeClasses));
         }
+        LoadConnection.connectAll(
+                connections,
+                loopSettings.responseThread() == ResponseThread.RECEIVER
+                        ? DeliveryThread.RECEIVER
+                        : DeliveryThread.LOOP);
         firstControlChannel().setLossProbe(this::probeLoss);
     }
 

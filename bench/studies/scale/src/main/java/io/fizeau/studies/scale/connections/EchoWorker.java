@@ -5,8 +5,9 @@ import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.ControlChannel;
 import io.fizeau.bench.fork.load.DeliveryThread;
+import io.fizeau.bench.fork.load.LoadConnection;
+import io.fizeau.bench.fork.load.ServerProgress;
 import io.fizeau.bench.protocol.MessageCheck;
-import io.fizeau.bench.protocol.ServerRole;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.poll.PollLog;
 import java.util.ArrayList;
@@ -58,24 +59,21 @@ final class EchoWorker {
     }
 
     void growTo(final int connectionCount) {
+        final int openCount = connections.size();
         while (connections.size() < connectionCount) {
-            final EchoConnection connection = new EchoConnection(
-                    context, phaseState, recorders.get(connections.size() % recorders.size()), sharedMessage);
-            connection.connect(DeliveryThread.LOOP);
-            connection.controlChannel().setLossProbe(this::probeLoss);
-            connections.add(connection);
-            context.pollNodePeriodically(connections.size());
+            connections.add(new EchoConnection(
+                    context, phaseState, recorders.get(connections.size() % recorders.size()), sharedMessage));
         }
+        final List<EchoConnection> added = connections.subList(openCount, connections.size());
+        LoadConnection.connectAll(added, DeliveryThread.LOOP);
+        added.forEach(connection -> connection.controlChannel().setLossProbe(this::probeLoss));
     }
 
     void begin(final MessageCheck check) {
         recorders.forEach(EchoRecorder::reset);
         pollCount = 0;
         usefulPollCount = 0;
-        for (int i = 0; i < connections.size(); i++) {
-            connections.get(i).controlChannel().begin(ServerRole.ECHO, check, context.runId(), phaseState.phase, 0);
-            context.pollNodePeriodically(i + 1);
-        }
+        LoadConnection.beginAll(connections, check, phaseState.phase);
     }
 
     /** Sends the first message on each connection; responses may arrive meanwhile. */
@@ -153,13 +151,9 @@ final class EchoWorker {
 
     /** Returns the number of corrupt messages that the server received in this phase. */
     long serverCorruptCount() {
-        long corruptCount = 0;
-        for (int i = 0; i < connections.size(); i++) {
-            corruptCount +=
-                    connections.get(i).controlChannel().requestProgress().corrupt();
-            context.pollNodePeriodically(i + 1);
-        }
-        return corruptCount;
+        return LoadConnection.requestProgress(connections).stream()
+                .mapToLong(ServerProgress::corrupt)
+                .sum();
     }
 
     /** Returns the fraction of this phase's polls that did work, or NaN. */

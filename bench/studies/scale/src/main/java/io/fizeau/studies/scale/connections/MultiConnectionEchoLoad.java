@@ -85,7 +85,7 @@ public final class MultiConnectionEchoLoad implements AutoCloseable {
     }
 
     /**
-     * Starts a phase, with one control round trip per connection.
+     * Starts a phase, and blocks for one control round trip.
      *
      * @param check how client and server validate each message.
      * @throws TransportException if the server does not respond.

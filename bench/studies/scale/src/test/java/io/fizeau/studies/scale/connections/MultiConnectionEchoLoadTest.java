@@ -15,6 +15,8 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -70,6 +72,37 @@ class MultiConnectionEchoLoadTest {
                         .isGreaterThanOrEqualTo(2 * MESSAGES);
             }
         }
+    }
+
+    /** Over a link, a round trip per connection would take minutes. */
+    @Test
+    void shouldSendOnAllConnectionsBeforeWaitingForOne() {
+        List<String> calls = new ArrayList<>();
+        try (LoadFixture rig = LoadFixture.withEchoServer(Fault.NONE)) {
+            ClientContext context = rig.clientContext(ThreadingMode.CALLER);
+            try (MultiConnectionEchoLoad load = new MultiConnectionEchoLoad(
+                    List.of(context.withNode(logging(Node.class, context.node(), calls))), Thread::new)) {
+                calls.clear();
+                load.growTo(1 + CONNECTIONS);
+                assertThat(calls.subList(0, CONNECTIONS)).containsOnly("connect");
+                for (Runnable exchange : List.<Runnable>of(() -> load.begin(MessageCheck.SEQUENCE), load::counts)) {
+                    calls.clear();
+                    exchange.run();
+                    assertThat(calls.subList(0, 1 + CONNECTIONS)).containsOnly("send");
+                }
+            }
+        }
+    }
+
+    /** Logs the calls that connect, send or wait, also on the connections of a node. */
+    private static <T> T logging(Class<T> type, T target, List<String> calls) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
+            if (List.of("connect", "state", "send", "poll").contains(method.getName())) {
+                calls.add(method.getName());
+            }
+            Object result = method.invoke(target, args);
+            return result instanceof Connection connection ? logging(Connection.class, connection, calls) : result;
+        }));
     }
 
     @Test
