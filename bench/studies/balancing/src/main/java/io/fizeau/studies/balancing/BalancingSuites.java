@@ -102,7 +102,12 @@ public final class BalancingSuites implements SuiteProvider {
 
         @Override
         public Duration settlingTime(final Map<String, String> params) {
-            return QueueTimes.of(LoadBalancingSettings.of(params, 0)).iteration();
+            final LoadBalancingSettings settings = LoadBalancingSettings.of(params, 0);
+            return QueueTimes.of(
+                            descriptor().equals(CACHING)
+                                    ? CacheSettings.of(params).behindCache(settings)
+                                    : settings)
+                    .iteration();
         }
     }
 }

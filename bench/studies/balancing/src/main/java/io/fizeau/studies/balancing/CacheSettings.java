@@ -4,6 +4,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * The configuration of a {@link ClientCache} and its keys.
@@ -15,6 +16,12 @@ import java.util.Map;
  */
 record CacheSettings(int keyCount, double zipfExponent, int capacity, Duration ttl, Duration updateInterval) {
     private static final int PERCENT = 100;
+
+    /** Queues settle quickly at this load. A lower one would only lengthen the wait for enough requests. */
+    private static final double LIGHT_LOAD = 0.3;
+
+    private static final double MAX_LIFETIME = 1e15;
+
     private static final Option<Integer> KEYS = Option.integer("keys", 1, 1, 10_000_000, "the number of keys");
     private static final Option<Integer> CACHE =
             Option.integer("cache", 0, 0, PERCENT, "the percentage of cached keys");
@@ -45,5 +52,52 @@ record CacheSettings(int keyCount, double zipfExponent, int capacity, Duration t
                 keyCount * percent / PERCENT,
                 EXPIRY.parse(params.getOrDefault(EXPIRY.name(), "")),
                 CHANGE.parse(params.getOrDefault(CHANGE.name(), "")));
+    }
+
+    /** Returns the settings of the servers behind this cache. Their load is that of FIFO eviction, which errs on the high side. */
+    LoadBalancingSettings behindCache(final LoadBalancingSettings uncached) {
+        final double load = uncached.load() * (1 - fifoHitRatio(uncached.ratePerSecond()));
+        return uncached.withLoad(Math.max(load, Math.min(uncached.load(), LIGHT_LOAD)));
+    }
+
+    /** Returns the probability that a key has not expired. */
+    double presence(final double requestsPerSecond) {
+        return ttl.isZero() ? 1 : presenceAfter(requestsPerSecond * ttl.toNanos() / 1e9);
+    }
+
+    /** Returns the probability that a key with so many requests per lifetime is cached (Jung, Berger and Balakrishnan, 2003). */
+    private static double presenceAfter(final double requests) {
+        return requests / (1 + requests);
+    }
+
+    /** FIFO eviction acts like the TTL at which the cache is just full (Martina, Garetto and Leonardi, 2014). */
+    private double fifoHitRatio(final double ratePerSecond) {
+        final double totalWeight = sumOverKeys(weight -> weight);
+        // A lifetime is a number of requests to any key.
+        final double ttlRequests = ttl.isZero() ? MAX_LIFETIME : ratePerSecond * ttl.toNanos() / 1e9;
+        double low = Math.min(ttlRequests, capacity);
+        double high = ttlRequests;
+        while (low > 0 && high > 1.01 * low) {
+            final double lifetime = Math.sqrt(low * high);
+            if (sumOverKeys(weight -> presenceAfter(weight / totalWeight * lifetime)) > capacity) {
+                high = lifetime;
+            } else {
+                low = lifetime;
+            }
+        }
+        final double lifetime = low;
+        return sumOverKeys(weight -> weight * presenceAfter(weight / totalWeight * lifetime)) / totalWeight;
+    }
+
+    /** Sums a function of each key's Zipf weight. Keys whose ranks are within 1% count as equal. */
+    private double sumOverKeys(final DoubleUnaryOperator term) {
+        double sum = 0;
+        int key = 0;
+        while (key < keyCount) {
+            final int count = Math.min(keyCount - key, 1 + key / PERCENT);
+            sum += count * term.applyAsDouble(Math.pow(key + (count + 1) / 2.0, -zipfExponent));
+            key += count;
+        }
+        return sum;
     }
 }

@@ -50,15 +50,22 @@ public class CachingBenchmark extends SimulatedServersParams {
     @Param("0.9")
     public double load;
 
+    private CacheSettings cacheSettings;
     private ClientCache clientCache;
 
     /** Brings the cache to its steady state, starts the servers, and connects to each. */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        clientCache = new ClientCache(CacheSettings.of(paramValues(params)), System.nanoTime());
+        cacheSettings = CacheSettings.of(paramValues(params));
+        clientCache = new ClientCache(cacheSettings, System.nanoTime());
         clientCache.prime(LoadBalancingSettings.of(paramValues(params), 0).ratePerSecond());
         openPool(params);
         loop.setCache(clientCache);
+    }
+
+    @Override
+    LoadBalancingSettings atServers() {
+        return cacheSettings.behindCache(settings);
     }
 
     /** Restarts the schedule without clearing the cache. */

@@ -49,7 +49,8 @@ final class ClientCache {
         if (requiredBytes > Runtime.getRuntime().maxMemory() / 2) {
             throw TransportException.badRequest(
                     "a cache of " + capacity + " entries of " + keyCount + " keys needs about " + (requiredBytes >> 20)
-                            + " MiB, more than half of the memory of this JVM: choose a smaller one");
+                            + " MiB, more than half of the heap: choose a smaller one, or add -jvmArgsAppend -Xmx"
+                            + (3 * requiredBytes >> 20) + 'm');
         }
         // Evict synchronously. With asynchronous eviction, the cache would temporarily exceed its capacity.
         final Caffeine<Object, Object> builder = Caffeine.newBuilder()
@@ -86,15 +87,14 @@ final class ClientCache {
     }
 
     /**
-     * Creates the steady state of a cache that does not evict, which rare keys would take very long to reach. A key with
-     * n requests per TTL is present with the probability n / (1 + n), and its age is uniform (Jung, Berger and Balakrishnan, 2003).
+     * Creates the steady state of a cache that does not evict, which rare keys would take very long to reach. The age
+     * of an entry is uniform.
      */
     private void fill(final double ratePerSecond) {
         final long ttlNs = settings.ttl().toNanos();
         final IntArrayList keys = new IntArrayList();
         for (int key = 0; key < cdf.length && keys.size() < settings.capacity(); key++) {
-            final double requests = (cdf[key] - (key == 0 ? 0 : cdf[key - 1])) * ratePerSecond * ttlNs / 1e9;
-            if (ttlNs == 0 || random.nextDouble() < requests / (1 + requests)) {
+            if (random.nextDouble() < settings.presence((cdf[key] - (key == 0 ? 0 : cdf[key - 1])) * ratePerSecond)) {
                 keys.addInt(key);
             }
         }

@@ -99,6 +99,11 @@ record LoadBalancingSettings(
         return load / capacity(serverCount, fault);
     }
 
+    LoadBalancingSettings withLoad(final double newLoad) {
+        return new LoadBalancingSettings(
+                policy, serverCount, fault, clientCount, maxStalenessNs, serviceTime, newLoad, messageBytes, seed);
+    }
+
     double ratePerSecond() {
         return load * serverCount * 1e9 / serviceTime.meanNs();
     }

@@ -87,11 +87,17 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
         loop.begin((long) (QueueTimes.LEAD_IN_FRACTION * iteration.getTime().convertTo(TimeUnit.NANOSECONDS)));
     }
 
+    /** Returns the settings with the load that reaches the servers. */
+    LoadBalancingSettings atServers() {
+        return settings;
+    }
+
     /** Publishes the metrics of the result, followed by the extra metrics. */
     final void publishMetrics(
             final IterationParams iteration, final BalancingResult result, final List<SecondaryMetric> extraMetrics) {
-        final long neededSeconds =
-                QueueTimes.of(settings, result.requestsByServer()).iteration().toSeconds();
+        final long neededSeconds = QueueTimes.of(atServers(), result.requestsByServer())
+                .iteration()
+                .toSeconds();
         final List<SecondaryMetric> metrics = new ArrayList<>(List.of(
                 SecondaryMetric.mean(
                         BalancingSuites.MEAN_RESPONSE_TIME, result.latencies().meanNs()),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,34 @@ class ClientCacheTest {
         }
 
         assertThat(cache.drainRatios().hitRatio()).isBetween(hitRatio - 0.015, hitRatio + 0.015);
+    }
+
+    /** The plan derives the duration from that load, so an underestimate would pass a queue that has not settled. */
+    @ParameterizedTest
+    @CsvSource({
+        "1000, 0, 1, 0",
+        "1000, 10, 1.5, 0",
+        "1000, 1, 2, 0",
+        "20000, 2000, 0, 0",
+        "20000, 2000, 1, 100",
+        "20000, 20000, 0.8, 5000"
+    })
+    void shouldNotUnderestimateTheLoadBehindIt(final int keys, final int capacity, final double zipf, final int ttlMs) {
+        final CacheSettings settings = new CacheSettings(keys, zipf, capacity, Duration.ofMillis(ttlMs), Duration.ZERO);
+        final LoadBalancingSettings uncached = LoadBalancingSettings.of(
+                Map.of("servers", "10", "service", "exponential:1ms", "load", "0.9", "messageBytes", "32"), 0);
+        final ClientCache cache = new ClientCache(settings, 3);
+        for (int request = 0; request < REQUESTS; request++) {
+            final int key = cache.nextKey();
+            if (!cache.lookUp(key, (long) (1e9 / uncached.ratePerSecond()))) {
+                cache.onRequest(request, key);
+                cache.onResponse(request);
+            }
+        }
+
+        final double hitRatio = cache.drainRatios().hitRatio();
+        assertThat(settings.behindCache(uncached).load())
+                .isBetween(0.9 * (0.99 - hitRatio), Math.max(0.3, 0.9 * (1.25 - hitRatio)));
     }
 
     @Test
