@@ -73,7 +73,8 @@ public final class BenchmarksMain {
             options.showHelp();
             out.println("  --plugin <path>             Your transport or layer, as for 'fizeau run'.");
             out.println();
-            out.println("Not supported, because they would skew the results: " + JmhCommandLine.REJECTED_OPTIONS + '.');
+            out.println(
+                    "Not supported, because they would skew the results: " + JmhCommandLine.unsupportedOptions() + '.');
         } else if (options.shouldListProfilers()) {
             options.listProfilers();
         } else if (options.shouldListResultFormats()) {

@@ -10,6 +10,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.format.ResultFormatType;
@@ -27,8 +29,21 @@ import org.openjdk.jmh.util.Optional;
  */
 record JmhCommandLine(
         CommandLineOptions options, Options shared, Map<String, List<String>> params, List<String> plugins) {
-    /** What {@link #parse} always rejects, for the help. */
-    static final String REJECTED_OPTIONS = "-t, -tg, -opi, -bs, -wbs, -wm, -wmb, -si false, -bm ss";
+    private static final String COUNTING_HINT = "each benchmark counts its own messages";
+    private static final String WARM_UP_HINT = "a fork warms up only its own client and server; use -wi and -w";
+    private static final List<Unsupported> UNSUPPORTED = List.of(
+            new Unsupported("-t", jmh -> jmh.getThreads().orElse(1) != 1, JmhArguments.THREADS_HINT),
+            new Unsupported("-tg", jmh -> jmh.getThreadGroups().hasValue(), JmhArguments.THREADS_HINT),
+            new Unsupported("-opi", jmh -> jmh.getOperationsPerInvocation().hasValue(), COUNTING_HINT),
+            new Unsupported("-bs", jmh -> jmh.getMeasurementBatchSize().orElse(1) != 1, COUNTING_HINT),
+            new Unsupported("-wbs", jmh -> jmh.getWarmupBatchSize().orElse(1) != 1, COUNTING_HINT),
+            new Unsupported("-wm", jmh -> jmh.getWarmupMode().orElse(WarmupMode.INDI) != WarmupMode.INDI, WARM_UP_HINT),
+            new Unsupported("-wmb", jmh -> !jmh.getWarmupIncludes().isEmpty(), WARM_UP_HINT),
+            new Unsupported("-si false", jmh -> !jmh.shouldSyncIterations().orElse(true), JmhArguments.SYNC_HINT),
+            new Unsupported(
+                    "-bm ss",
+                    jmh -> jmh.getBenchModes().stream().anyMatch(List.of(Mode.SingleShotTime, Mode.All)::contains),
+                    "use thrpt, avgt or sample"));
 
     private static final String PLUGIN = "--plugin";
 
@@ -63,21 +78,13 @@ record JmhCommandLine(
         return commandLine;
     }
 
+    /** Returns the options that {@link #parse} always rejects, for the help. */
+    static String unsupportedOptions() {
+        return UNSUPPORTED.stream().map(Unsupported::name).collect(Collectors.joining(", "));
+    }
+
     private void check() {
-        rejectIf(options.getThreads().orElse(1) != 1, "-t", JmhArguments.THREADS_HINT);
-        rejectIf(options.getThreadGroups().hasValue(), "-tg", JmhArguments.THREADS_HINT);
-        final String counting = "each benchmark counts its own messages";
-        rejectIf(options.getOperationsPerInvocation().hasValue(), "-opi", counting);
-        rejectIf(options.getMeasurementBatchSize().orElse(1) != 1, "-bs", counting);
-        rejectIf(options.getWarmupBatchSize().orElse(1) != 1, "-wbs", counting);
-        final String warmUp = "a fork warms up only its own client and server; use -wi and -w";
-        rejectIf(options.getWarmupMode().orElse(WarmupMode.INDI) != WarmupMode.INDI, "-wm", warmUp);
-        rejectIf(!options.getWarmupIncludes().isEmpty(), "-wmb", warmUp);
-        rejectIf(!options.shouldSyncIterations().orElse(true), "-si false", JmhArguments.SYNC_HINT);
-        rejectIf(
-                options.getBenchModes().stream().anyMatch(List.of(Mode.SingleShotTime, Mode.All)::contains),
-                "-bm with single shots",
-                "use thrpt, avgt or sample");
+        UNSUPPORTED.forEach(option -> rejectIf(option.isSet().test(options), option.name(), option.reason()));
         rejectIf(
                 options.getForkCount().orElse(1) == 0
                         && (options.getJvm().hasValue() || !jvmArgs().isEmpty() || params.containsKey(Params.IMPAIR)),
@@ -107,6 +114,8 @@ record JmhCommandLine(
                 || !options.getProfilers().isEmpty()
                 || !options.getBenchModes().isEmpty();
     }
+
+    private record Unsupported(String name, Predicate<Options> isSet, String reason) {}
 
     /** JMH's builder can only add to these values of its parent. */
     private static final class SharedOptions extends CommandLineOptions {
