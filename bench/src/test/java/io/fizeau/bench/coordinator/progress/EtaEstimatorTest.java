@@ -1,12 +1,9 @@
 package io.fizeau.bench.coordinator.progress;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,22 +61,6 @@ class EtaEstimatorTest {
         run(eta, 10, SHORT, LONG);
         eta.onRoundEnd(3, Map.of());
         assertThat(eta.status()).isEqualTo("[0 s left] ");
-    }
-
-    @Test
-    void shouldKeepALogInformedDuringARepeatedControl() {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        PlainProgress progress =
-                new PlainProgress(new PrintStream(log, true, UTF_8), estimator(0, ExtraWork.NONE), () -> nowNs);
-
-        for (int fork = 0; fork < 5; fork++) {
-            progress.onControlStart(LONG);
-            nowNs += Duration.ofSeconds(20).toNanos();
-        }
-
-        assertThat(log.toString(UTF_8).lines())
-                .hasSize(2)
-                .allMatch(line -> line.contains(" left] ") && line.contains("control of " + LONG.name()));
     }
 
     private EtaEstimator estimator(int limitSeconds, ExtraWork extra) {

@@ -1,0 +1,38 @@
+package io.fizeau.bench.coordinator.progress;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.Schedule;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class PlainProgressTest {
+    private static final PlannedRow ROW = new PlannedRow("a.B.one", Map.of(), "a", "one", 2);
+    private static final Schedule SCHEDULE =
+            new Schedule(List.of(List.of(ROW)), 2, 1, Map.of(ROW, Duration.ofSeconds(4)), Set.of(), Set.of(), Map.of());
+
+    private long nowNs;
+
+    @Test
+    void shouldKeepALogInformedDuringARepeatedControl() {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        EtaEstimator eta = new EtaEstimator(SCHEDULE, any -> Duration.ZERO, ExtraWork.NONE, () -> nowNs);
+        PlainProgress progress = new PlainProgress(new PrintStream(log, true, UTF_8), eta, () -> nowNs);
+
+        for (int fork = 0; fork < 5; fork++) {
+            progress.onControlStart(ROW);
+            nowNs += Duration.ofSeconds(20).toNanos();
+        }
+
+        assertThat(log.toString(UTF_8).lines())
+                .hasSize(2)
+                .allMatch(line -> line.contains(" left] ") && line.contains("control of " + ROW.name()));
+    }
+}
