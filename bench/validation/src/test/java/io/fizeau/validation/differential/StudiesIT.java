@@ -265,7 +265,9 @@ class StudiesIT extends DifferentialCases {
         CommandResult result = fizeau(
                 "run --suites ConsensusBenchmark.commit --transports %s --impair delay=%sms:pairs=%s -- -p nodes=%s -p leader=%s",
                 spec, clientMs, pairs, nodes, leader);
-        assertBetween(result.value("p50") / 2e6 / (clientMs + followersMs.get(nodes / 2 - 1)), 0.9, 1.1);
+        // With an even number of nodes, MicroRaft commits on half of them: see its RaftState.logReplicationQuorumSize.
+        int quorum = spec.endsWith("microraft") && nodes % 2 == 0 ? nodes / 2 : nodes / 2 + 1;
+        assertBetween(result.value("p50") / 2e6 / (clientMs + followersMs.get(quorum - 2)), 0.9, 1.1);
     }
 
     /** The tool compresses each message's worth of a generated log as a file of its own. */
