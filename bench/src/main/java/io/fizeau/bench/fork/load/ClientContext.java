@@ -21,6 +21,7 @@ import io.fizeau.core.transport.Node;
  * @param runId the ID that distinguishes this load's messages from those of other runs.
  * @param peerMonitor monitors the liveness of the server.
  * @param stallDetector the stall detector of the load generator's thread, or {@link StallDetector#DISABLED}.
+ * @param concurrentConnects how many handshakes may overlap while a load opens its connections; at least 1.
  */
 public record ClientContext(
         Node node,
@@ -29,11 +30,12 @@ public record ClientContext(
         LoadSettings settings,
         int runId,
         PeerMonitor peerMonitor,
-        StallDetector stallDetector) {
+        StallDetector stallDetector,
+        int concurrentConnects) {
     private static final int POLL_LIMIT = 256;
     private static final int CONNECTIONS_PER_NODE_POLL = 64;
 
-    /** Creates a context without stall detection. */
+    /** Creates a context without stall detection, whose connects do not overlap. */
     public ClientContext(
             final Node node,
             final Address address,
@@ -41,12 +43,25 @@ public record ClientContext(
             final LoadSettings settings,
             final int runId,
             final PeerMonitor peerMonitor) {
-        this(node, address, threadingMode, settings, runId, peerMonitor, StallDetector.DISABLED);
+        this(node, address, threadingMode, settings, runId, peerMonitor, StallDetector.DISABLED, 1);
     }
 
     /** Returns a copy with another open node of the same transport, without stall detection. */
     public ClientContext withNode(final Node newNode) {
-        return new ClientContext(newNode, address, threadingMode, settings, runId, peerMonitor);
+        return new ClientContext(
+                newNode,
+                address,
+                threadingMode,
+                settings,
+                runId,
+                peerMonitor,
+                StallDetector.DISABLED,
+                concurrentConnects);
+    }
+
+    /** Returns a copy with another number of overlapping handshakes. */
+    public ClientContext withConcurrentConnects(final int count) {
+        return new ClientContext(node, address, threadingMode, settings, runId, peerMonitor, stallDetector, count);
     }
 
     /** Returns a copy with another address of the same server, without stall detection. */

@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * run on the delivering thread.
  */
 public abstract class LoadConnection implements ConnectionHandler {
-    /** Fits into the accept queue of macOS, which holds 128 connections by default. */
-    private static final int MAX_CONCURRENT_CONNECTS = 64;
-
     /** The ID that distinguishes this load's messages from those of other runs. */
     protected final int runId;
 
@@ -53,21 +50,22 @@ public abstract class LoadConnection implements ConnectionHandler {
     }
 
     /**
-     * Like {@link #connect}, for connections of one context. Their handshakes overlap.
+     * Like {@link #connect}, for connections of one context. Up to {@link ClientContext#concurrentConnects} handshakes overlap.
      *
      * @throws io.fizeau.core.error.TransportException if a connection times out; the caller must close all.
      */
     public static void connectAll(
             final List<? extends LoadConnection> connections, final DeliveryThread deliveryThread) {
-        for (int from = 0; from < connections.size(); from += MAX_CONCURRENT_CONNECTS) {
+        int from = 0;
+        while (from < connections.size()) {
+            final LoadConnection first = connections.get(from);
             final List<? extends LoadConnection> batch =
-                    connections.subList(from, Math.min(connections.size(), from + MAX_CONCURRENT_CONNECTS));
-            final LoadConnection first = batch.get(0);
+                    connections.subList(from, Math.min(connections.size(), from + first.context.concurrentConnects()));
             final List<ControlChannel> channels = ControlChannel.connectAll(first.context, batch, deliveryThread);
             for (int i = 0; i < batch.size(); i++) {
                 final LoadConnection connection = batch.get(i);
                 connection.controlChannel = channels.get(i);
-                channels.get(i).pollNodePeriodically(from + i + 1);
+                channels.get(i).pollNodePeriodically(++from);
             }
         }
     }

@@ -81,7 +81,9 @@ class MultiConnectionEchoLoadTest {
         try (LoadFixture rig = LoadFixture.withEchoServer(Fault.NONE)) {
             ClientContext context = rig.clientContext(ThreadingMode.CALLER);
             try (MultiConnectionEchoLoad load = new MultiConnectionEchoLoad(
-                    List.of(context.withNode(logging(Node.class, context.node(), calls))), Thread::new)) {
+                    List.of(context.withNode(logging(Node.class, context.node(), calls))
+                            .withConcurrentConnects(CONNECTIONS)),
+                    Thread::new)) {
                 calls.clear();
                 load.growTo(1 + CONNECTIONS);
                 assertThat(calls.subList(0, CONNECTIONS)).containsOnly("connect");
