@@ -25,7 +25,8 @@ public class Suite {
     /** The multiple of {@link #primingTime} that the timeouts of a fork allow for. */
     public static final int MAX_PRIMING_FACTOR = 6;
 
-    private static final Duration MIN_PRIMED_WARM_UP = Duration.ofSeconds(10);
+    /** The shortest fixed warm-up that priming precedes. */
+    public static final Duration MIN_PRIMED_WARM_UP = Duration.ofSeconds(10);
 
     private static final int WARM_UP_ROUND_TRIPS = 10;
     private static final int MEASURED_ROUND_TRIPS = 20;

@@ -77,7 +77,7 @@ final class MemoryRun implements RunWriter {
         JmhMetric primary =
                 new JmhMetric(score, 0, Map.of(), "ns/op", List.of(new ForkData(List.of(score), List.of())));
         JmhResult result = new JmhResult(
-                row.benchmark(), "avgt", 1, "", List.of(), Map.of(), primary, Map.of(), Map.of(), Map.of());
+                row.benchmark(), "avgt", 1, "", List.of(), Map.of(), primary, Map.of(), Map.of(), Map.of(), List.of());
         ForkEntry entry = new ForkEntry(
                 forkCount++,
                 round,

@@ -170,7 +170,8 @@ public final class Transports {
         final T provider = providers.get(name);
         if (provider == null) {
             throw TransportException.badRequest("unknown " + kind + " '" + name + "': the known ones are "
-                    + (providers.isEmpty() ? "none" : String.join(", ", providers.keySet())));
+                    + (providers.isEmpty() ? "none" : String.join(", ", providers.keySet()))
+                    + "; your own needs --plugin");
         }
         return provider;
     }

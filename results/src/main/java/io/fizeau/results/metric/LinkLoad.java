@@ -23,9 +23,6 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** The most that the transport can have in flight on a connection; 0 if that is unknown. */
     public static final Metric WINDOW = Metric.descriptive("link:window", "B");
 
-    /** The forks in which the link did not apply its impairment exactly. Only plain JMH reports it, which stores no notes. */
-    public static final Metric FAULTY_FORKS = Metric.descriptive("link:faultyForks", "#");
-
     /** The {@link #RELAY_BUSY} above which the emulator delays packets. */
     public static final double MAX_RELAY_BUSY = 0.75;
 

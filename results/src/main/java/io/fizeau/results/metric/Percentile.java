@@ -84,16 +84,15 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     /** Returns the percentile of all messages at any rank, or JMH's if it wrote no histograms; NaN if there is neither. */
     double mergedNs(final List<ForkResult> forks) {
-        if (lacksSamples(forks)) {
+        if (forks.stream().anyMatch(fork -> samples(fork).count() == 0)) {
             return ForkMetrics.summarize(forks, this::jmhPercentileNs).max();
         }
         return Samples.percentile(forks.stream().map(this::samples).toList(), percent());
     }
 
     private MergedPercentile ofAllMessages(final List<ForkResult> forks) {
-        final List<Samples> histograms = forks.stream().map(this::samples).toList();
-        if (histograms.stream().allMatch(histogram -> histogram.count() > 0)) {
-            return MergedPercentile.of(histograms, percent());
+        if (!lacksSamples(forks)) {
+            return MergedPercentile.of(forks.stream().map(this::samples).toList(), percent());
         }
         // JMH has merged the forks of each file. The value of several files is at most that of the slowest.
         final double[] valuesNs = forks.stream().mapToDouble(this).toArray();
@@ -128,8 +127,14 @@ public record Percentile(String latencyName, String percentileName) implements F
         return percent() == 100 || isSupported(forks, merged) ? Uncertainty.NONE : Uncertainty.FEW_EPISODES;
     }
 
+    /** JMH's samples cover only some messages, and include its clock reads. They never replace a percentile that the benchmark reports. */
     private boolean lacksSamples(final List<ForkResult> forks) {
-        return forks.stream().anyMatch(fork -> samples(fork).count() == 0);
+        return forks.stream()
+                .anyMatch(fork -> (score(fork, percentileName).isPresent()
+                                        ? fork.latencies().samples(distributionName())
+                                        : samples(fork))
+                                .count()
+                        == 0);
     }
 
     private boolean isMessageLatency() {

@@ -87,6 +87,7 @@ public final class JmhReader {
         final List<String> jvmArgs = new ArrayList<>();
         int threads = 1;
         Map<String, String> params = Map.of();
+        List<ReportedFork> reports = List.of();
         JmhMetric primary = null;
         final Map<String, JmhMetric> secondary = new HashMap<>();
         final Map<String, String> iterationSettings = new HashMap<>();
@@ -107,6 +108,11 @@ public final class JmhReader {
                     primary = json.isExpectedStartObjectToken() ? readMetric(json, true) : null;
                     json.skipChildren();
                 }
+                case ReportedFork.FIELD ->
+                    reports = JsonFile.tree(json, budget)
+                            .valueStream()
+                            .map(ManifestReader::report)
+                            .toList();
                 case "secondaryMetrics" -> readSecondaryMetrics(json, secondary);
                 default -> json.skipChildren();
             }
@@ -128,7 +134,8 @@ public final class JmhReader {
                         JmhResult.JDK, jdkVersion,
                         JmhResult.VM, vmName,
                         JmhResult.JVM_ARGS, conditionOf(jvmArgs)),
-                Map.copyOf(iterationSettings));
+                Map.copyOf(iterationSettings),
+                reports);
     }
 
     /** Keeps the -X options and the system properties, except for paths, which may name a temporary file of one fork. */

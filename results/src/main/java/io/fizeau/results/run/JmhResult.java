@@ -20,6 +20,7 @@ import java.util.Set;
  * @param conditions other properties in which entries of one benchmark may differ, by row parameter name:
  *     {@code jmh.mode}, {@code jmh.jdk}, {@code jmh.vm} and {@code jmh.jvmArgs} (-X options, and properties without a path).
  * @param iterationSettings the counts and durations of the iterations, by JMH's field name, such as {@code warmupTime}.
+ * @param reports one for each fork if {@code benchmarks.jar} wrote the file, otherwise none.
  */
 public record JmhResult(
         String benchmark,
@@ -31,7 +32,8 @@ public record JmhResult(
         JmhMetric primary,
         Map<String, JmhMetric> secondary,
         Map<String, String> conditions,
-        Map<String, String> iterationSettings) {
+        Map<String, String> iterationSettings,
+        List<ReportedFork> reports) {
 
     /** The row parameter with the thread count of a file without a manifest; absent for one thread. */
     public static final String THREADS = "jmh.threads";

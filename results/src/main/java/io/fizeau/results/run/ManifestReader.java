@@ -218,6 +218,7 @@ final class ManifestReader {
     private static List<ForkEntry> forks(final JsonNode array) {
         final List<ForkEntry> entries = new ArrayList<>();
         for (final JsonNode node : array) {
+            final ReportedFork report = report(node);
             entries.add(new ForkEntry(
                     integer(node, "index", entries.size()),
                     integer(node, "round", 0),
@@ -225,14 +226,17 @@ final class ManifestReader {
                     new RowKey(text(node, "benchmark"), textMap(node.path("params"))),
                     text(node, "status").equals("OK"),
                     text(node, "reason"),
-                    textMap(node.path("notes")),
-                    node.path("findings")
-                            .valueStream()
-                            .map(ManifestReader::finding)
-                            .toList(),
+                    report.notes(),
+                    report.findings(),
                     duration(node)));
         }
         return List.copyOf(entries);
+    }
+
+    static ReportedFork report(final JsonNode fork) {
+        return new ReportedFork(
+                textMap(fork.path("notes")),
+                fork.path("findings").valueStream().map(ManifestReader::finding).toList());
     }
 
     private static Optional<Duration> duration(final JsonNode fork) {

@@ -217,8 +217,19 @@ public final class RunReader {
                         .reserve(RunMemoryBudget.FORK_BYTES
                                 * result.primary().forks().size());
                 for (int forkIndex = 0; forkIndex < result.primary().forks().size(); forkIndex++) {
+                    final ReportedFork report = forkIndex < result.reports().size()
+                            ? result.reports().get(forkIndex)
+                            : ReportedFork.NONE;
                     final ForkEntry entry = new ForkEntry(
-                            index++, 0, file.getKey().fileName(), row, true, "", Map.of(), List.of(), Optional.empty());
+                            index++,
+                            0,
+                            file.getKey().fileName(),
+                            row,
+                            true,
+                            "",
+                            report.notes(),
+                            report.findings(),
+                            Optional.empty());
                     rows.computeIfAbsent(row, key -> new ArrayList<>())
                             .add(new ForkResult(entry, Optional.of(result), forkIndex));
                 }

@@ -27,7 +27,7 @@ final class LinkRules {
 
     static Stream<Finding> findings(final Run run, final Row row) {
         final List<ForkResult> emulatedForks = row.successfulForks().stream()
-                .filter(fork -> fork.entry().notes().containsKey("link") || !Double.isNaN(faultyForks(fork)))
+                .filter(fork -> fork.entry().notes().containsKey("link"))
                 .toList();
         final String impairment = row.key().param("impair");
         final long overrunCount = emulatedForks.stream()
@@ -71,12 +71,6 @@ final class LinkRules {
     }
 
     private static Stream<Finding> fault(final Row row, final ForkResult fork) {
-        if (!Double.isNaN(faultyForks(fork))) {
-            return faultyForks(fork) > 0
-                    ? Stream.of(
-                            Finding.invalid(FindingKind.LINK_FAULT, "link fault", "the emulated link was inaccurate"))
-                    : Stream.empty();
-        }
         final String detail = fork.entry().notes().getOrDefault("link.verdict", "no report");
         return switch (fork.note("link.status")) {
             case "OK" -> Stream.empty();
@@ -91,14 +85,6 @@ final class LinkRules {
             default ->
                 Stream.of(Finding.invalid(FindingKind.LINK_FAULT, "link fault", "emulated link: {detail}", detail));
         };
-    }
-
-    /** JMH stores only the sum over the row's forks. */
-    private static double faultyForks(final ForkResult fork) {
-        return fork.result()
-                .flatMap(result -> result.secondary(LinkLoad.FAULTY_FORKS.id()))
-                .map(metric -> metric.score())
-                .orElse(Double.NaN);
     }
 
     /** One stall can dominate the mean delay of a fork with few packets. Such a fork widens the interval, like any outlier. */

@@ -37,7 +37,7 @@ public record JmhArguments(
         Options options, Duration warmup, IterationTimes minTimes, Duration priming, boolean isBlock) {
     /** Why the suites refuse {@code -t}, and what to use instead. */
     public static final String THREADS_HINT =
-            "each benchmark has one loop; use the suite 'connections', or -p connections with openloop";
+            "each benchmark is single-threaded; use the suite 'connections', or -p connections with openloop";
 
     /** Why the suites refuse {@code -si false}. */
     public static final String SYNC_HINT = "an unsynchronized iteration would include the start of its server";

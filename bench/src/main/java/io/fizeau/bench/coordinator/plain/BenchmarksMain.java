@@ -8,6 +8,7 @@ import io.fizeau.bench.coordinator.run.Relaunch;
 import io.fizeau.bench.coordinator.runner.BundledPlugins;
 import io.fizeau.bench.coordinator.runner.Plugin;
 import io.fizeau.bench.jmh.LatencyProfiler;
+import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -97,17 +98,29 @@ public final class BenchmarksMain {
     private static JmhSelection select(final JmhCommandLine commandLine) {
         final List<Plugin> userPlugins =
                 commandLine.plugins().stream().map(Plugin::find).toList();
+        for (final Plugin plugin : userPlugins) {
+            if (!BenchmarkEntries.installed()
+                    .keySet()
+                    .containsAll(plugin.benchmarks().keySet())) {
+                throw TransportException.badRequest("the plug-in " + plugin.path()
+                        + " has benchmarks, which the jar cannot load: use 'fizeau run --plugin'");
+            }
+        }
         final List<Plugin> bundledPlugins = BundledPlugins.requiredBy(
                 LaunchSettings.fromSystem().home(),
                 commandLine.params().getOrDefault(Params.TRANSPORT, List.of()),
                 userPlugins);
         Plugin.install(
                 Stream.concat(userPlugins.stream(), bundledPlugins.stream()).toList());
-        final JmhSelection selection = JmhSelection.of(commandLine, HostInspector.local());
+        final JmhSelection selection = JmhSelection.of(
+                userPlugins.isEmpty()
+                        ? commandLine
+                        : commandLine.withDefault(Params.TRANSPORT, Plugin.defaultSpecs(userPlugins)),
+                HostInspector.local());
         for (final Plugin plugin : userPlugins) {
             if (selection.rows().stream().noneMatch(plugin::isUsedBy)) {
-                throw TransportException.badRequest("no row uses the plug-in " + plugin.path() + ": name one of "
-                        + plugin.providedNames() + " in -p transport");
+                throw TransportException.badRequest("no row uses the plug-in " + plugin.path() + ": add "
+                        + String.join(" or ", plugin.providedNames()) + " to -p transport");
             }
         }
         return selection;
@@ -134,7 +147,7 @@ public final class BenchmarksMain {
                 .toList();
         final Optional<RunLink> openLink = link.map(JmhLink::open);
         try {
-            final int failedCount = new JmhRun(commandLine, rows).run(out, err);
+            final int failedCount = new JmhRun(commandLine, rows, openLink).run(out, err);
             if (failedCount > 0) {
                 err.println("benchmarks.jar: " + failedCount + " of " + rows.size()
                         + " rows failed; -v NORMAL prints the stack traces");

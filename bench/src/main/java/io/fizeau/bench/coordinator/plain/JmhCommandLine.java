@@ -98,6 +98,13 @@ record JmhCommandLine(
         }
     }
 
+    /** Returns a copy with values for a parameter, unless a {@code -p} sets it. */
+    JmhCommandLine withDefault(final String param, final List<String> values) {
+        final Map<String, List<String>> allParams = new LinkedHashMap<>(params);
+        allParams.putIfAbsent(param, values);
+        return new JmhCommandLine(options, shared, allParams, plugins);
+    }
+
     /** Returns the JVM options of all three {@code -jvmArgs*}. */
     List<String> jvmArgs() {
         return JvmCommand.normalize(

@@ -38,10 +38,8 @@ record JmhLink(LinkRequirements requirements, LinkKind kind) {
                 List.of(BenchmarkJvm.ADD_OPENS, BenchmarkJvm.NATIVE_ACCESS, BenchmarksMain.class.getName()), args);
     }
 
-    /** Opens the link for {@link LinkProfiler}. The caller must close it. */
+    /** Opens the link. The caller must close it. */
     RunLink open() {
-        final RunLink link = EmulatedRunLink.open(requirements, kind);
-        LinkProfiler.LINK.set(link);
-        return link;
+        return EmulatedRunLink.open(requirements, kind);
     }
 }

@@ -13,14 +13,11 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
-import io.fizeau.results.validity.Advice;
-import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +26,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.results.RunResult;
-import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
 
 /** The table of one benchmark: a line per row, with the values that {@code fizeau show} reads from the same results. */
@@ -57,24 +52,22 @@ final class JmhResultTable {
     }
 
     /** Returns a table for each benchmark of JMH's results, which must not be empty. */
-    static List<String> lines(final Collection<RunResult> results, final JmhCommandLine commandLine)
-            throws IOException {
+    static List<String> lines(final List<JmhRowResult> results, final JmhCommandLine commandLine) throws IOException {
         final Path file = Files.createTempFile("fizeau-jmh", ".json");
         try {
             final List<String> lines = new ArrayList<>();
             for (final Mode mode : Mode.values()) {
-                final List<RunResult> ofMode = results.stream()
-                        .filter(result -> result.getParams().getMode() == mode)
+                final List<JmhRowResult> ofMode = results.stream()
+                        .filter(row -> row.result().getParams().getMode() == mode)
                         .toList();
                 if (!ofMode.isEmpty()) {
-                    ResultFormatFactory.getInstance(ResultFormatType.JSON, file.toString())
-                            .writeOut(ofMode);
+                    JmhRowResult.write(ofMode, ResultFormatType.JSON, file);
                     lines.addAll(lines(RunReader.read(file), commandLine));
                 }
             }
             lines.add("");
             if (results.stream()
-                    .anyMatch(result -> result.getSecondaryResults().containsKey(Metrics.JVM_ALLOCATION.id()))) {
+                    .anyMatch(row -> row.result().getSecondaryResults().containsKey(Metrics.JVM_ALLOCATION.id()))) {
                 lines.add(
                         "gc.alloc.rate.norm: the client's whole JVM, with JMH and histograms. alloc/msg: the message path.");
             }
@@ -110,19 +103,18 @@ final class JmhResultTable {
         if (hasUncertainValue()) {
             lines.add("~: uncertain, because of too few samples or host stalls. Use a longer -r, or an idle machine.");
         }
+        final Map<String, List<String>> namesByWarning = new LinkedHashMap<>();
         for (final Row row : rows) {
-            Validity.of(run, row)
-                    .firstReason()
+            final Validity validity = Validity.of(run, row);
+            validity.firstReason()
                     .ifPresent(reason -> lines.addAll(wrap("Invalid: " + name(row) + ": " + reason.text())));
+            validity.warnings()
+                    .forEach(text -> namesByWarning
+                            .computeIfAbsent(text, any -> new ArrayList<>())
+                            .add(name(row)));
         }
-        final List<String> unsettled = rows.stream()
-                .filter(row -> Validity.of(run, row).has(FindingKind.WARM_UP_UNSETTLED))
-                .map(this::name)
-                .toList();
-        if (!unsettled.isEmpty()) {
-            lines.addAll(wrap(
-                    "No steady state: " + String.join(", ", unsettled) + "; " + Advice.LONGER_WARM_UP.text(run) + '.'));
-        }
+        namesByWarning.forEach(
+                (text, names) -> lines.addAll(wrap("Warning: " + String.join(", ", names) + ": " + text)));
         return lines;
     }
 

@@ -6,7 +6,9 @@ import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.plan.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
+import io.fizeau.bench.coordinator.runfolder.ForkJvm;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
+import io.fizeau.bench.coordinator.runner.ForkLaunch;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.LatencyProfiler;
@@ -14,6 +16,7 @@ import io.fizeau.bench.jmh.ServerProfiler;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.bench.suite.IterationTimes;
+import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.PluginLoader;
@@ -35,8 +38,12 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** A row in one of JMH's modes, with the options that run all its forks. Immutable. */
-record JmhRow(PlannedRow row, Options options) {
+/**
+ * A row in one of JMH's modes, with the options that run all its forks. Immutable.
+ *
+ * @param priming the {@link Suite#primingTime} of each fork.
+ */
+record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration priming) {
     JmhRow {
         JmhArguments.checkRow(
                 options,
@@ -50,24 +57,35 @@ record JmhRow(PlannedRow row, Options options) {
                         times(1, options.getMeasurementTime().get()))));
     }
 
-    /** Returns the rows of a plan. What the user has not set comes from the annotations, with the times that a link or a queue needs. */
+    /**
+     * Returns the rows of a plan. What the user has not set comes from the annotations, with the times that a link, a queue or priming needs.
+     *
+     * @throws io.fizeau.core.error.TransportException if their JVM does not start, or a profiler is not available.
+     */
     static List<JmhRow> of(final SuitePlan plan, final JmhCommandLine commandLine) {
         final List<JmhRow> rows = new ArrayList<>();
         final Collection<Mode> modes = commandLine.options().getBenchModes();
+        final ForkLaunch launch = new ForkLaunch(
+                commandLine.options().getJvm().orElse(""),
+                BenchmarkJvm.inherit(JvmCommand.current().options(), commandLine.jvmArgs()),
+                "",
+                "",
+                BenchmarkEntries.installed());
+        ForkJvm.checkProfilers(commandLine.options());
         for (final PlannedRow row : plan.rows()) {
+            final List<String> jvmArgs = launch.jvmArgs(row.benchmark());
+            // With a debugger, the trial start would wait for it.
+            ForkJvm.checkStart(
+                    launch.java(row.benchmark()),
+                    jvmArgs.stream().filter(option -> !option.contains("jdwp")).toList());
             final BenchmarkListEntry entry =
                     Objects.requireNonNull(BenchmarkEntries.installed().get(row.benchmark()));
             for (final Mode mode : modes.isEmpty() ? List.of(entry.getMode()) : modes) {
-                final ChainedOptionsBuilder options = iterations(
-                                commandLine.shared(), entry, plan.jmh(row).minTimes())
+                final ChainedOptionsBuilder options = iterations(commandLine.shared(), entry, plan.jmh(row))
                         .include('^' + Pattern.quote(row.benchmark()) + '$')
                         .mode(mode)
                         .jvmArgsPrepend(pluginArguments(plan, row))
-                        .jvmArgs(BenchmarkJvm.override(
-                                        List.copyOf(entry.getJvmArgs().orElse(List.of())),
-                                        BenchmarkJvm.inherit(
-                                                JvmCommand.current().options(), commandLine.jvmArgs()))
-                                .toArray(String[]::new))
+                        .jvmArgs(jvmArgs.toArray(String[]::new))
                         .jvmArgsAppend();
                 if (mode != entry.getMode()) {
                     options.timeUnit(commandLine
@@ -80,25 +98,35 @@ record JmhRow(PlannedRow row, Options options) {
                     options.operationsPerInvocation(1);
                 }
                 row.params().forEach(options::param);
-                addProfilers(options, commandLine.options(), new LinkRequirements(plan.rows(), false).usesLink(row));
-                rows.add(new JmhRow(row, options.build()));
+                addProfilers(options, commandLine.options());
+                rows.add(new JmhRow(
+                        row,
+                        options.build(),
+                        new LinkRequirements(plan.rows(), false).usesLink(row),
+                        plan.jmh(row).priming()));
             }
         }
         return rows;
     }
 
     private static ChainedOptionsBuilder iterations(
-            final Options user, final BenchmarkListEntry entry, final IterationTimes minTimes) {
+            final Options user, final BenchmarkListEntry entry, final JmhArguments planned) {
+        final IterationTimes minTimes = planned.minTimes();
+        final int warmUpCount =
+                user.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS));
+        final Duration primedWarmUp = planned.priming().isZero()
+                ? Duration.ZERO
+                : Suite.MIN_PRIMED_WARM_UP.dividedBy(Math.max(1, warmUpCount));
         return new OptionsBuilder()
                 .parent(user)
                 .forks(user.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)))
-                .warmupIterations(user.getWarmupIterations()
-                        .orElse(entry.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS)))
+                .warmupIterations(warmUpCount)
                 .measurementIterations(user.getMeasurementIterations()
                         .orElse(entry.getMeasurementIterations().orElse(Defaults.MEASUREMENT_ITERATIONS)))
                 .warmupTime(user.getWarmupTime()
                         .orElse(JmhArguments.atLeast(
-                                entry.getWarmupTime().orElse(Defaults.WARMUP_TIME), minTimes.warmUp())))
+                                entry.getWarmupTime().orElse(Defaults.WARMUP_TIME),
+                                Collections.max(List.of(minTimes.warmUp(), primedWarmUp)))))
                 .measurementTime(user.getMeasurementTime()
                         .orElse(JmhArguments.atLeast(
                                 entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME), minTimes.measurement())));
@@ -113,15 +141,15 @@ record JmhRow(PlannedRow row, Options options) {
         return arguments.toArray(String[]::new);
     }
 
-    private static void addProfilers(final ChainedOptionsBuilder options, final Options user, final boolean usesLink) {
+    private static void addProfilers(final ChainedOptionsBuilder options, final Options user) {
         for (final String name : List.of(ServerProfiler.class.getName(), LatencyProfiler.class.getName())) {
             if (user.getProfilers().stream()
                     .noneMatch(profiler -> profiler.getKlass().equals(name))) {
                 options.addProfiler(name);
             }
         }
-        if (usesLink) {
-            options.addProfiler(LinkProfiler.class);
+        if (user.getForkCount().orElse(1) > 0) {
+            options.addProfiler(ForkProfiler.class);
         }
     }
 
@@ -133,11 +161,11 @@ record JmhRow(PlannedRow row, Options options) {
         return new RunResult(JmhJson.withOnly(result.getParams(), names), result.getBenchmarkResults());
     }
 
-    /** Returns the time of all iterations. */
+    /** Returns the time of all iterations, and of the priming. */
     Duration minTime() {
-        return times(
-                        options.getWarmupIterations().get(),
-                        options.getWarmupTime().get())
+        final Duration warmUp = times(
+                options.getWarmupIterations().get(), options.getWarmupTime().get());
+        return warmUp.plus(Suite.isPrimed(warmUp, Duration.ZERO) ? priming : Duration.ZERO)
                 .plus(times(
                         options.getMeasurementIterations().get(),
                         options.getMeasurementTime().get()))

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.results.document.NumberFormats;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.openjdk.jmh.results.RunResult;
-import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.Runner;
@@ -23,7 +23,7 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Runs rows one after another with JMH's runner, and prints their results. The result file is updated after each row. */
-record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows) {
+record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows, Optional<RunLink> link) {
     private static final Duration MAX_TIME_IN_SECONDS = Duration.ofMinutes(3);
 
     /** Returns the number of failed rows. */
@@ -61,23 +61,28 @@ record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows) {
         if (file.isPresent()) { // fails before the first fork, and keeps earlier results until there are new ones
             Files.write(Path.of(file.get()), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
-        final List<RunResult> results = new ArrayList<>();
+        final List<JmhRowResult> results = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             if (verbosity != VerboseMode.SILENT) {
                 err.println((i == 0 ? describe() + '\n' : "") + "[" + (i + 1) + '/' + rows.size() + "] "
                         + rows.get(i).row());
             }
-            final Runner runner = new Runner(
-                    rows.get(i).options(), commandLine.needsJmhOutput() ? jmhFormat : new QuietJmhFormat(err));
-            for (final RunResult result : runner.run()) {
-                results.add(rows.get(i).withPlannedParams(result));
-                file.ifPresent(
-                        name -> ResultFormatFactory.getInstance(format, name).writeOut(results));
+            final JmhRow row = rows.get(i);
+            try (RowReports reports = RowReports.open(link.filter(any -> row.usesLink()))) {
+                for (final RunResult result : new Runner(
+                                row.options(), commandLine.needsJmhOutput() ? jmhFormat : new QuietJmhFormat(err))
+                        .run()) {
+                    results.add(new JmhRowResult(row.withPlannedParams(result), reports.of(result)));
+                    if (file.isPresent()) {
+                        JmhRowResult.write(results, format, Path.of(file.get()));
+                    }
+                }
             }
         }
         if (!results.isEmpty() && verbosity != VerboseMode.SILENT) {
             if (commandLine.needsJmhOutput()) {
-                jmhFormat.printSummary(results);
+                jmhFormat.printSummary(
+                        results.stream().map(JmhRowResult::result).toList());
             }
             JmhResultTable.lines(results, commandLine).forEach(out::println);
             file.ifPresent(name -> err.println("All results are in " + name + '.'));

@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.runfolder;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.JvmOptions;
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.run.JvmDescription;
@@ -27,6 +26,7 @@ import java.util.stream.Stream;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.profile.ProfilerException;
 import org.openjdk.jmh.profile.ProfilerFactory;
+import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
 
 /**
@@ -53,8 +53,8 @@ public final class ForkJvm {
     private ForkJvm() {}
 
     /** Throws a {@link TransportException} if one of the user's JMH profilers is not available. */
-    public static void checkProfilers(final JmhArguments jmh) {
-        for (final ProfilerConfig profiler : jmh.options().getProfilers()) {
+    public static void checkProfilers(final Options options) {
+        for (final ProfilerConfig profiler : options.getProfilers()) {
             try {
                 ProfilerFactory.getProfilerOrException(profiler);
             } catch (final ProfilerException e) {

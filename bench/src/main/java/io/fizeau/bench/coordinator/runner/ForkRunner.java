@@ -90,7 +90,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private static final String NO_LINK_RESETS = JmhJson.LINK_RESET_OPTION + Integer.MAX_VALUE;
 
     /** JMH would wait 30 s for threads that a plug-in has leaked. The fork has already reported them. */
-    private static final List<String> SHORT_SHUTDOWN =
+    public static final List<String> SHORT_SHUTDOWN =
             List.of(JmhJson.SHUTDOWN_OPTION + "=1", JmhJson.SHUTDOWN_OPTION + ".step=1");
 
     private final Function<PlannedRow, JmhArguments> jmhByRow;

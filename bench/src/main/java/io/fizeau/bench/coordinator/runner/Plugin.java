@@ -13,6 +13,7 @@ import io.fizeau.core.simple.SimpleTransport;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.core.transport.Transport;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.transports.http.HttpClientOptions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,6 +121,26 @@ public record Plugin(String path, List<Path> classPath, Map<String, BenchmarkLis
                 plugins.stream().map(Plugin::classPath).toList());
     }
 
+    /** Returns the specs of the plug-ins in a registry: their transports, and each of their layers over TCP. */
+    static List<String> specs(final Transports registry) {
+        return Stream.concat(
+                        registry.transports().values().stream()
+                                .filter(PluginLoader::isPlugin)
+                                .filter(transport ->
+                                        !transport.options().contains(HttpClientOptions.URL)) // only --url selects it
+                                .map(Transport::name),
+                        registry.layers().values().stream()
+                                .filter(PluginLoader::isPlugin)
+                                .map(layer -> VariantSet.DEFAULT_TRANSPORT + '+' + layer.name()))
+                .toList();
+    }
+
+    /** Returns what a run of plug-ins measures unless it names transports: TCP as the baseline, and their {@link #specs}. */
+    public static List<String> defaultSpecs(final List<Plugin> plugins) {
+        return Stream.concat(Stream.of(VariantSet.DEFAULT_TRANSPORT), specs(load(plugins)).stream())
+                .toList();
+    }
+
     /** Returns the names of the transports that this plug-in provides. */
     public List<String> transportNames() {
         return load(List.of(this)).transports().values().stream()
@@ -191,7 +212,8 @@ public record Plugin(String path, List<Path> classPath, Map<String, BenchmarkLis
                 .ifPresent(source -> {
                     throw invalidPlugin(
                             project,
-                            "is out of date: " + source.getName() + " changed after the build; run 'mvn package' there",
+                            "is out of date: " + source.getName()
+                                    + " changed after the build; run './mvnw package' or 'mvn package' there",
                             null);
                 });
     }
@@ -236,7 +258,7 @@ public record Plugin(String path, List<Path> classPath, Map<String, BenchmarkLis
         final Path classes = project.resolve("target/classes");
         final Path classPathFile = project.resolve("target/fizeau.classpath");
         if (!Files.isDirectory(classes)) {
-            throw invalidPlugin(project, "is not built: run 'mvn package' there", null);
+            throw invalidPlugin(project, "is not built: run './mvnw package' or 'mvn package' there", null);
         }
         requireUpToDate(project, classes);
         try {

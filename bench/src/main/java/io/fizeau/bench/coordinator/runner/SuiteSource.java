@@ -187,7 +187,9 @@ public final class SuiteSource implements BenchmarkSource {
         final SuitePlan rows = (SuitePlan) plan.rows();
         ExperimentException.check(
                 ExperimentYaml.JMH,
-                () -> rows.jmhByRow().values().stream().distinct().forEach(ForkJvm::checkProfilers));
+                () -> rows.jmhByRow().values().stream()
+                        .distinct()
+                        .forEach(jmh -> ForkJvm.checkProfilers(jmh.options())));
         for (final PlannedVariant variant : plan.experiment().variants()) {
             if (!deployments.containsKey(variant.name())) {
                 variants.deploy(variant, rows).ifPresent(deployment -> deployments.put(variant.name(), deployment));

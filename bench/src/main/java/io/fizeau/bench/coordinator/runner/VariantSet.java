@@ -23,8 +23,6 @@ import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.transport.Transport;
-import io.fizeau.transports.http.HttpClientOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -262,17 +260,7 @@ final class VariantSet {
     }
 
     private List<String> providedTransports(final PlannedVariant variant) {
-        final Transports registry = registry(variant);
-        return Stream.concat(
-                        registry.transports().values().stream()
-                                .filter(PluginLoader::isPlugin)
-                                .filter(transport ->
-                                        !transport.options().contains(HttpClientOptions.URL)) // only --url selects it
-                                .map(Transport::name),
-                        registry.layers().values().stream()
-                                .filter(PluginLoader::isPlugin)
-                                .map(layer -> DEFAULT_TRANSPORT + '+' + layer.name()))
-                .toList();
+        return Plugin.specs(registry(variant));
     }
 
     /** Rejects a plug-in of the user that no row uses, and a row whose benchmark is missing from the row's variant. */

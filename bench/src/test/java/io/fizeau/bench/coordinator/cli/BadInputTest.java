@@ -56,7 +56,7 @@ class BadInputTest {
                 "run --label a/b                                      | --label",
                 "run -- -nonsense                                     | nonsense",
                 "run -- -f 3                                          | --rounds",
-                "run -- -t 2                                          | one loop",
+                "run -- -t 2                                          | single-threaded",
                 "run --suites TinyBenchmark --transports tcp-nio -- -prof nope           | -prof nope cannot be used here",
                 "run --suites TinyBenchmark --transports tcp-nio -- -jvmArgs -XX:+Nope   | 'Nope'",
                 "run --suites TinyBenchmark --transports tcp-nio --out /dev/null/runs    | /dev/null is not a directory",

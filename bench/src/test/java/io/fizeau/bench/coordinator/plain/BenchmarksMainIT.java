@@ -10,8 +10,10 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the packaged jar as a user does. */
 @Tag("ci")
@@ -89,6 +93,16 @@ class BenchmarksMainIT {
                     .containsOnlyKeys("transport", "messageBytes", "server", "service", "clientCpu", "serverCpu");
             String median = NumberFormats.duration(
                     RowMetrics.value(rows.get(0), Metrics.P50).value());
+            assertThat(RowMetrics.value(rows.get(0), Metrics.P99).value())
+                    .as("the p99 of all messages, not that of JMH's samples")
+                    .isEqualTo(rows.get(0)
+                            .forks()
+                            .get(0)
+                            .result()
+                            .orElseThrow()
+                            .secondary("service:p99")
+                            .orElseThrow()
+                            .score());
             assertThat(jar.out())
                     .contains("Round trip, 32 B")
                     .containsOnlyOnce("p50")
@@ -125,7 +139,7 @@ class BenchmarksMainIT {
                                     RowMetrics.value(row, Metrics.P50).value())
                             .isGreaterThan(2 * LinkParameter.of(row.key()).delayNs()));
             assertThat(jar.out()).doesNotContain("without the impairment");
-            assertThat(jar.err()).doesNotContain("LinkProfiler");
+            assertThat(jar.err()).doesNotContain("ForkProfiler");
         }
     }
 
@@ -135,9 +149,23 @@ class BenchmarksMainIT {
         try (FizeauProcess jar = start("roundtrip -p transport=tcp-nio -p impair=delay=1us" + SHORT)) {
             assertThat(jar.exitStatus()).as(jar::err).isZero();
 
-            assertThat(jar.err()).contains("emulated link: the delay");
-            assertThat(jar.out()).contains("Invalid: tcp-nio: the emulated link was inaccurate");
+            assertThat(jar.out()).contains("Invalid: tcp-nio: emulated link: the delay");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-f 0", "-f 2 -wf 1"})
+    void shouldInvalidateARowByWhatItsForksReport(String forks) throws IOException, InterruptedException {
+        String arguments = "ConnectionBenchmark.setUp -p transport=tls-nio -wi 0 -i 1 -r 200ms -rf json " + forks;
+        try (FizeauProcess jar = start(JAR, arguments, "-XX:TieredStopAtLevel=4")) { // only C2 needs priming
+            assertThat(jar.exitStatus()).as(jar::err).isZero();
+            assertThat(jar.out()).contains("Invalid: tls-nio: the warm-up had");
+        }
+
+        Run run = RunReader.read(directory.resolve("jmh-result.json"));
+        assertThat(Validity.of(run, run.rows().get(0)).isValid()).isFalse();
+        assertThat(run.rows().get(0).forks())
+                .allMatch(fork -> !fork.note("clientWaits").isEmpty());
     }
 
     @Test
@@ -213,14 +241,9 @@ class BenchmarksMainIT {
             assertThat(jar.exitStatus()).as(jar::err).isZero();
             assertThat(jar.out()).containsPattern("\nnetty +~?[\\d.]+ [mu]s");
         }
-    }
-
-    @Test
-    void shouldPrintWhyAProfilerFailed() throws IOException, InterruptedException {
-        try (FizeauProcess jar = start("roundtrip -p transport=inproc -prof absent" + SHORT)) {
-            assertThat(jar.exitStatus()).isEqualTo(1);
-
-            assertThat(jar.err()).contains("absent");
+        try (FizeauProcess jar = start(copy, "roundtrip -lp --plugin " + plugin)) {
+            assertThat(jar.exitStatus()).as(jar::err).isZero();
+            assertThat(jar.out()).containsPattern("\\{tcp-nio, .*netty");
         }
     }
 
@@ -264,10 +287,11 @@ class BenchmarksMainIT {
         return start(JAR, arguments);
     }
 
-    private FizeauProcess start(Path jar, String arguments) throws IOException {
+    private FizeauProcess start(Path jar, String arguments, String... jvmOptions) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command =
-                new ArrayList<>(List.of(java, "-Djmh.ignoreLock=true", "-Dinherited=1", "-jar", jar.toString()));
+        List<String> command = new ArrayList<>(List.of(java, "-Djmh.ignoreLock=true", "-Dinherited=1"));
+        command.addAll(List.of(jvmOptions));
+        command.addAll(List.of("-jar", jar.toString()));
         command.addAll(List.of(arguments.split(" ")));
         return FizeauProcess.start(directory, new ProcessBuilder(command).directory(directory.toFile()));
     }

@@ -70,6 +70,9 @@ class BenchmarksMainTest {
                 "roundtrip -p payload=x | use 'fizeau run' with --payload",
                 "roundtrip -r 2s -to 1s | must exceed the longest iteration",
                 "openloop -prof jfr     | fizeau run --flamegraph",
+                "roundtrip -prof absent | -prof absent cannot be used",
+                "roundtrip -jvm /absent | does not start",
+                "roundtrip -jvmArgs -Xbad | does not start",
                 "roundtrip -rff /absent/r.csv | cannot write",
                 "recovery               | fizeau run --suites recovery"
             })

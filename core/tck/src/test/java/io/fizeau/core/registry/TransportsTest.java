@@ -51,15 +51,15 @@ final class TransportsTest {
     void shouldListTheKnownTransportsWhenOneIsNotKnown() {
         assertThatThrownBy(() -> transports.resolve("tcp-nio"))
                 .isInstanceOf(TransportException.class)
-                .hasMessage("unknown transport 'tcp-nio': the known ones are memory");
+                .hasMessage("unknown transport 'tcp-nio': the known ones are memory; your own needs --plugin");
         assertThatThrownBy(() -> Transports.of(List.of(), List.of()).resolve("tcp-nio"))
-                .hasMessage("unknown transport 'tcp-nio': the known ones are none");
+                .hasMessage("unknown transport 'tcp-nio': the known ones are none; your own needs --plugin");
     }
 
     @Test
     void shouldListTheKnownLayersWhenOneIsNotKnown() {
         assertThatThrownBy(() -> transports.resolve("memory+crc"))
-                .hasMessage("unknown layer 'crc': the known ones are broken, padding");
+                .hasMessage("unknown layer 'crc': the known ones are broken, padding; your own needs --plugin");
     }
 
     @Test

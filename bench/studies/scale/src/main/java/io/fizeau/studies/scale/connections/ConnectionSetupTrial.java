@@ -72,7 +72,7 @@ public final class ConnectionSetupTrial extends Trial {
         return Duration.ofSeconds(transport.guarantees().has(Guarantee.ENCRYPTED) ? 30 : 3);
     }
 
-    /** Returns whether the priming was complete. Plain JMH has no adaptive warm-up, and could not mark a cold row. */
+    /** Returns whether the priming was complete. A fork without a report, as under JMH's own main class, could not mark a cold row. */
     private boolean prime(final IterationParams warmUp) {
         final long fixedMs = warmUp.getCount() * warmUp.getTime().convertTo(TimeUnit.MILLISECONDS);
         final boolean isWanted = Suite.isPrimed(Duration.ofMillis(fixedMs), BenchProperties.warmUpLimit())

@@ -1,0 +1,39 @@
+package io.fizeau.bench.coordinator.plain;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.run.ReportedFork;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.results.format.ResultFormatFactory;
+import org.openjdk.jmh.results.format.ResultFormatType;
+
+/** JMH's result of a row, and what each of its forks reported. */
+record JmhRowResult(RunResult result, List<ReportedFork> reports) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Replaces a result file. In JSON, each entry also gets its reports, on which the row's validity depends. */
+    static void write(final List<JmhRowResult> rows, final ResultFormatType format, final Path file)
+            throws IOException {
+        final ByteArrayOutputStream text = new ByteArrayOutputStream();
+        ResultFormatFactory.getInstance(format, new PrintStream(text, true, StandardCharsets.UTF_8))
+                .writeOut(rows.stream().map(JmhRowResult::result).toList());
+        byte[] content = text.toByteArray();
+        if (format == ResultFormatType.JSON) {
+            final JsonNode entries = JSON.readTree(content);
+            for (int i = 0; i < rows.size(); i++) {
+                ((ObjectNode) entries.get(i))
+                        .set(ReportedFork.FIELD, JSON.valueToTree(rows.get(i).reports()));
+            }
+            content = JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(entries);
+        }
+        Files.write(file, content);
+    }
+}
