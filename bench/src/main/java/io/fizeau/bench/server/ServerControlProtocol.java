@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The server side of the control protocol between a benchmark and its server process. Responses are lines on standard
@@ -107,8 +108,7 @@ public final class ServerControlProtocol {
             case STATS -> server.statistics().map(ServerStatistics::format).orElse("");
             case PAUSES -> JvmPauses.read().format();
             case CHILD_CPU ->
-                Double.toString(
-                        ChildProcessCpu.scan(OptionalLong.empty(), List.of()).totalNs());
+                Double.toString(ChildProcessCpu.scan(Set.of(), List.of()).totalNs());
             case NOTES -> JsonLine.format(server.notes());
             case MANIFEST -> JsonLine.format(JvmManifest.read());
             case COUNTERS -> CounterLine.format(DatagramCounterSource.processTotals());

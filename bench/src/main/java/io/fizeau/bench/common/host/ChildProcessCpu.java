@@ -5,7 +5,7 @@ import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,16 +24,16 @@ public record ChildProcessCpu(List<ProcessHandle> processes, double totalNs) {
     /**
      * Takes a snapshot, which takes about a millisecond.
      *
-     * @param serverPid a server whose children count, but whose own CPU time does not.
+     * @param serverPids servers whose children count, but whose own CPU time does not.
      * @param known the processes of an earlier snapshot. An orphan among them is no longer a descendant.
      */
-    public static ChildProcessCpu scan(final OptionalLong serverPid, final List<ProcessHandle> known) {
+    public static ChildProcessCpu scan(final Set<Long> serverPids, final List<ProcessHandle> known) {
         final List<ProcessHandle> all = Stream.concat(ProcessHandle.current().descendants(), known.stream())
                 .distinct()
                 .filter(ProcessHandle::isAlive)
                 .toList();
         final List<ProcessHandle> processes = all.stream()
-                .filter(process -> process.pid() != serverPid.orElse(0))
+                .filter(process -> !serverPids.contains(process.pid()))
                 .toList();
         if (!isReadable()) {
             return new ChildProcessCpu(processes, processes.isEmpty() ? 0 : Double.NaN);

@@ -112,6 +112,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
         uncompressedFixture = open(baselineTransport.spec().text());
         try {
             compressedFixture = open(transport);
+            compressedFixture.meters().excludeServer(uncompressedFixture.server());
             link = compressedFixture
                     .network()
                     .link()

@@ -3,6 +3,7 @@ package io.fizeau.studies.payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.suite.ImpairedJmhRuns;
+import io.fizeau.results.suite.Metrics;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,7 @@ class CompressionBenchmarkIT extends ImpairedJmhRuns {
                 "congestion=cubic");
 
         assertThat(rows.get("compression:ratio")).isBetween(2.0, 3.5);
+        assertThat(rows).doesNotContainKey(Metrics.PROCESS_CPU.id());
         final double computed = rows.get("compression:predictedBreakEven");
         assertThat(rows.get("compression:latencyBreakEven")).isLessThan(computed);
         assertThat(rows.get("compression:breakEven")).isBetween(computed / 3, computed * 3);
