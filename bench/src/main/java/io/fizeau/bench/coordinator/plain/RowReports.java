@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,7 +22,7 @@ final class RowReports implements AutoCloseable {
 
     private final Optional<RunLink> link;
     private final Path directory;
-    private final Map<BenchmarkResult, ReportedFork> reports = new IdentityHashMap<>();
+    private final IdentityHashMap<BenchmarkResult, ReportedFork> reports = new IdentityHashMap<>();
 
     private RowReports(final Optional<RunLink> link) throws IOException {
         this.link = link;
