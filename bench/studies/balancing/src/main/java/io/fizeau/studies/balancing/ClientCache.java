@@ -50,7 +50,7 @@ final class ClientCache {
             throw TransportException.badRequest(
                     "a cache of " + capacity + " entries of " + keyCount + " keys needs about " + (requiredBytes >> 20)
                             + " MiB, more than half of the heap: choose a smaller one, or add -jvmArgsAppend -Xmx"
-                            + (3 * requiredBytes >> 20) + 'm');
+                            + 3 * (requiredBytes >> 20) + 'm');
         }
         // Evict synchronously. With asynchronous eviction, the cache would temporarily exceed its capacity.
         final Caffeine<Object, Object> builder = Caffeine.newBuilder()
