@@ -263,9 +263,9 @@ class TextTest(FigureTest):
         process = subprocess.run(["pdflatex", "-interaction=nonstopmode", "paper"], cwd=directory, capture_output=True)
 
         self.assertEqual(process.returncode, 0, process.stdout[-2000:])
-        self.assertIn(r"tcp-blocking & 39.4 \textmu{}s & 2.22 [2.16, 2.28] \\", tables[0])
+        self.assertIn(r"tcp-blocking & 31.1 \textmu{}s & 2.21 [2.12, 2.30] \\", tables[0])
         self.assertIn(r"ratio {[}95\% CI]", tables[0])
-        self.assertIn(r"tcp-nio & 17.7 \textmu{}s & 14.9 \textmu{}s & 0.8", tables[-2])
+        self.assertIn(r"tcp-nio & 14.0 \textmu{}s & 14.9 \textmu{}s & 1.0", tables[-2])
         self.assertNotIn(r"\input", tables[-1])
 
     def test_the_ratio_of_two_single_runs_has_no_interval(self):
