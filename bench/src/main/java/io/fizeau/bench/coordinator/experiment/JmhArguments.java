@@ -341,6 +341,10 @@ public record JmhArguments(
             final Map<String, List<String>> defaults,
             final Map<String, String> params,
             final Duration iterationTime) {
+        if (options.getMeasurementTime().hasValue()
+                && options.getMeasurementTime().get().getTime() <= 0) {
+            throw TransportException.badRequest("JMH's -r must be positive, such as 1s");
+        }
         if (options.getTimeout().hasValue()
                 && toDuration(options.getTimeout().get()).compareTo(iterationTime) <= 0) {
             throw TransportException.badRequest(

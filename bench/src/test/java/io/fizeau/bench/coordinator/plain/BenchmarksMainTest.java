@@ -69,6 +69,7 @@ class BenchmarksMainTest {
                 "roundtrip -p server=process,thread | takes one value",
                 "roundtrip -p payload=x | use 'fizeau run' with --payload",
                 "roundtrip -r 2s -to 1s | must exceed the longest iteration",
+                "roundtrip -r 0         | -r must be positive",
                 "openloop -prof jfr     | fizeau run --flamegraph",
                 "roundtrip -prof absent | -prof absent cannot be used",
                 "roundtrip -jvm /absent | does not start",
