@@ -8,6 +8,8 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
@@ -35,21 +37,33 @@ public final class FaultPlanter {
         onPlanted.run();
     }
 
-    /** Wraps the handlers of the node's accepted connections if {@code atServer}, or else of those that it opens. */
+    /**
+     * Wraps the handlers of the node's accepted connections if {@code atServer}, or else of those that it opens. The node
+     * must deliver within {@link Node#poll}.
+     */
     public Node wrap(Node node, boolean atServer) {
         return new Node() {
+            private final List<PlantingHandler> handlers = new CopyOnWriteArrayList<>();
+
+            private ConnectionHandler register(ConnectionHandler handler) {
+                PlantingHandler planting = new PlantingHandler(handler);
+                handlers.add(planting);
+                return planting;
+            }
+
             @Override
             public Listener listen(Address address, ConnectionHandler handler) {
-                return node.listen(address, atServer ? wrap(handler) : handler);
+                return node.listen(address, atServer ? register(handler) : handler);
             }
 
             @Override
             public Connection connect(Address address, ConnectionHandler handler) {
-                return node.connect(address, atServer ? handler : wrap(handler));
+                return node.connect(address, atServer ? handler : register(handler));
             }
 
             @Override
             public int poll(int limit) {
+                handlers.forEach(PlantingHandler::releaseIfOverdue);
                 return node.poll(limit);
             }
 
@@ -105,6 +119,16 @@ public final class FaultPlanter {
                     yield Delivery.CONSUMED;
                 }
             };
+        }
+
+        /** Gives up a swap whose message was the connection's last: holding it any longer would plant a loss. */
+        void releaseIfOverdue() {
+            Connection connection = holder;
+            if (connection != null
+                    && !isDue.getAsBoolean()
+                    && handler.onMessage(connection, held, 0, held.capacity()) != Delivery.RETRY) {
+                holder = null;
+            }
         }
 
         /** Delivers the held message after the next one, but before a control frame. */
