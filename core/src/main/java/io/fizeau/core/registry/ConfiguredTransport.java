@@ -193,6 +193,11 @@ public final class ConfiguredTransport {
         return isClientOnly() && managedProcess().isEmpty() ? Optional.of(loopbackAddress()) : Optional.empty();
     }
 
+    /** Returns whether the server opens traffic towards a listening port of the client. */
+    public boolean listensOnClient() {
+        return transport.listensOnClient(settings);
+    }
+
     /** Returns whether the spec selects a group send. */
     public GroupSupport groupSupport() {
         return transport.groupSupport(settings);

@@ -100,6 +100,16 @@ public interface Transport {
     WireProtocol wireProtocol();
 
     /**
+     * Returns whether the server opens traffic towards a listening port of the client, so that the client's firewall must
+     * admit it. The default is false: the server only answers on the client's connection or to its source port.
+     *
+     * @param settings values for {@link #options()} and the common options.
+     */
+    default boolean listensOnClient(final Settings settings) {
+        return false;
+    }
+
+    /**
      * Returns the spec of this transport's plaintext equivalent, which is the baseline for measuring the cost of
      * security. For example, {@code tcp-nio} is the baseline for TLS on the same event loop.
      *

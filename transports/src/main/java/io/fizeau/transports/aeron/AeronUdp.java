@@ -116,6 +116,11 @@ public final class AeronUdp extends AeronTransport {
     }
 
     @Override
+    public boolean listensOnClient(final Settings settings) {
+        return true;
+    }
+
+    @Override
     public Availability availability(final Settings settings) {
         final Availability driver = super.availability(settings);
         return driver.isAvailable()

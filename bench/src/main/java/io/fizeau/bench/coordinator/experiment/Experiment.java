@@ -11,6 +11,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LABEL;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NODES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PLUGIN;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PORTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
@@ -25,6 +26,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WARMUP;
 
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.suite.BenchmarkCatalog;
+import io.fizeau.core.address.PortRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -251,6 +253,11 @@ public final class Experiment {
     /** Returns whether other hosts will measure, through ssh or Slurm. */
     public boolean isRemote() {
         return has(SLURM) || !get(HOSTS).isEmpty();
+    }
+
+    /** Returns the ports on which the processes of all hosts may accept inbound traffic. */
+    public PortRange ports() {
+        return get(PORTS);
     }
 
     /** Returns whether commands reach the hosts by srun instead of ssh. */

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.core.address.PortRange;
 import io.fizeau.core.settings.RequestOptions;
 import io.fizeau.results.run.Thresholds;
 import io.fizeau.results.slo.SloLimit;
@@ -274,6 +275,14 @@ public final class ExperimentKeys {
             ValueType.oneOf("ssh", "srun"),
             "LAUNCHER",
             "how to run commands on the hosts: ssh (default), or srun inside a Slurm job");
+    public static final ExperimentKey<PortRange> PORTS = register(
+            "ports",
+            FOR_TRANSPORTS,
+            OptionGroup.HOSTS,
+            ValueType.single(PortRange.ANY, (name, text) -> PortRange.parse(text), PortRange::toString),
+            "FIRST-LAST",
+            "the TCP and UDP ports that the firewalls of all hosts admit, such as 9000-9099; default: ephemeral ports");
+
     public static final ExperimentKey<Integer> SLURM = register(
             "slurm",
             FOR_ALL,

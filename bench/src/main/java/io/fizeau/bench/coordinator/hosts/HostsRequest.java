@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.hosts;
 
+import io.fizeau.core.address.PortRange;
 import io.fizeau.core.registry.TransportSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param hosts the client's host, then the server's, then any others. {@code localhost} is this host, and
  *     {@code NAME=ADDRESS} selects the network to measure.
  * @param usesSlurm whether commands reach the hosts by srun instead of ssh.
+ * @param ports the ports on which every host may accept inbound traffic.
  * @param files the local jars and class directories to install on every host: other builds, and each class path entry
  *     of each plug-in. This build is always installed.
  * @param payloadFile the samples from which servers generate responses; one of {@code files}.
@@ -22,6 +24,7 @@ import java.util.Optional;
 public record HostsRequest(
         List<String> hosts,
         boolean usesSlurm,
+        PortRange ports,
         List<Path> files,
         Optional<Path> payloadFile,
         List<RequestedJvm> jvms,

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunReports;
+import io.fizeau.core.address.PortRange;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.cli.ExitStatus;
@@ -92,7 +93,14 @@ public final class MultiHostRun {
         int status = 0;
         try (HostGroup hosts = new HostGroup(
                 new HostsRequest(
-                        names, usesSlurm, List.of(), Optional.empty(), List.of(), List.of(), settings.runsDirectory()),
+                        names,
+                        usesSlurm,
+                        PortRange.ANY,
+                        List.of(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        settings.runsDirectory()),
                 settings)) {
             for (final PreparedHost preparedHost : hosts.all()) {
                 console.println("\n" + describe(preparedHost.manifest()));

@@ -277,6 +277,7 @@ public final class SuiteSource implements BenchmarkSource {
             final HostsRequest request = new HostsRequest(
                     experiment.get(HOSTS),
                     experiment.usesSrun(),
+                    experiment.ports(),
                     files,
                     samples,
                     variants.jvms(),
