@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Note;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -336,6 +337,11 @@ public final class RunFolderBuilder {
     public RunFolderBuilder note(final String name, final String text) {
         ((ObjectNode) manifest.get("forks").get(index - 1)).withObject("/notes").put(name, text);
         return this;
+    }
+
+    /** Adds a declared note to the most recent fork. */
+    public RunFolderBuilder note(final Note note, final String text) {
+        return note(note.name(), text);
     }
 
     /** Adds a finding to the most recent fork. */

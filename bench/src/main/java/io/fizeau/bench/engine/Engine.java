@@ -2,7 +2,7 @@ package io.fizeau.bench.engine;
 
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.run.ForkFinding;
-import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.Notes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -169,7 +169,7 @@ public final class Engine {
         }
         if (consecutiveFailures.merge(row, 1, Integer::sum) == MAX_CONSECUTIVE_FAILURES) {
             progress.onMessage("giving up " + row + " after " + MAX_CONSECUTIVE_FAILURES + " consecutive failures"
-                    + (outcome.notes().containsKey(Slices.GROUP_NOTE)
+                    + (outcome.notes().containsKey(Notes.SLICE_GROUP)
                                     && !schedule.controlledRows().contains(row)
                             ? "; --no-slices shows whether SIGSTOP causes them"
                             : ""));

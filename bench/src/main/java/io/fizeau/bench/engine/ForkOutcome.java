@@ -1,8 +1,8 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
-import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -28,14 +28,11 @@ import org.openjdk.jmh.results.RunResult;
 public record ForkOutcome(
         @Nullable RunResult result,
         String reason,
-        Map<String, String> notes,
+        Map<Note, String> notes,
         List<ForkFinding> findings,
         Map<String, String> serverMetadata,
         Instant startedAt,
         Instant endedAt) {
-    /** The note with the fork's resident memory in bytes, if the fork knows it. */
-    public static final String RESIDENT_BYTES_NOTE = "residentBytes";
-
     /** Returns whether the fork produced a result. */
     public boolean isOk() {
         return result != null;
@@ -47,8 +44,8 @@ public record ForkOutcome(
     }
 
     /** Returns a copy with additional notes. */
-    public ForkOutcome withNotes(final Map<String, String> extraNotes) {
-        final Map<String, String> merged = new TreeMap<>(notes);
+    public ForkOutcome withNotes(final Map<Note, String> extraNotes) {
+        final Map<Note, String> merged = new TreeMap<>(notes);
         merged.putAll(extraNotes);
         return new ForkOutcome(result, reason, merged, findings, serverMetadata, startedAt, endedAt);
     }
@@ -72,7 +69,7 @@ public record ForkOutcome(
     /** Returns a copy without a result, for a fork that was aborted because the run was interrupted. */
     public ForkOutcome asInterrupted() {
         return new ForkOutcome(null, "interrupted", notes, findings, serverMetadata, startedAt, Instant.now())
-                .withNotes(Map.of(ForkEntry.INTERRUPTED_NOTE, "true"));
+                .withNotes(Map.of(Notes.INTERRUPTED, "true"));
     }
 
     /** Returns whether the fork produced a result, and saw no violation. */
@@ -82,7 +79,7 @@ public record ForkOutcome(
 
     /** Returns whether the fork is sound, and ran only code that all variants share. */
     boolean ranUnchangedCode() {
-        return isSound() && notes.containsKey(Variant.UNCHANGED_NOTE);
+        return isSound() && notes.containsKey(Notes.CODE_UNCHANGED);
     }
 
     /** Returns the time during which at least one of the forks was running. */

@@ -1,7 +1,7 @@
 package io.fizeau.bench.engine;
 
 import io.fizeau.bench.agent.SliceTurn;
-import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.Notes;
 import java.time.Duration;
 
 /**
@@ -45,7 +45,7 @@ public interface GroupMember extends AutoCloseable {
     /** Returns whether the fork exited before it was closed. */
     boolean hasExitedByItself();
 
-    /** Returns the outcome of a closed fork. Call it once. A fork that cannot be sliced fails with {@link Slices#UNSLICED_NOTE}. */
+    /** Returns the outcome of a closed fork. Call it once. A fork that cannot be sliced fails with {@link Notes#UNSLICED}. */
     ForkOutcome outcome();
 
     /** Terminates its processes, whether running or stopped. Idempotent. */

@@ -1,6 +1,7 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -170,8 +171,8 @@ final class ScenarioRunner implements AutoCloseable {
         final boolean[] isFailure = new boolean[forks.size()];
         for (int i = 0; i < forks.size(); i++) {
             final ForkOutcome outcome = outcomes.get(i);
-            final boolean isDueToSlicing = outcome.notes().containsKey(Slices.UNSLICED_NOTE)
-                    || outcome.notes().containsKey(Slices.DISTORTION_NOTE);
+            final boolean isDueToSlicing = outcome.notes().containsKey(Notes.UNSLICED)
+                    || outcome.notes().containsKey(Notes.SLICE_DISTORTION);
             isFailure[i] = outcome.hasViolation()
                     || (!outcome.isOk()
                             && !isDueToSlicing
@@ -197,9 +198,9 @@ final class ScenarioRunner implements AutoCloseable {
             final List<PlannedRow> rows,
             final int groupSize,
             final int firstIndex) {
-        final Map<String, String> notes = groupSize > 1
-                ? Map.of(Slices.GROUP_NOTE, Integer.toString(firstIndex))
-                : Map.of(Slices.UNSLICED_NOTE, "too little memory for two forks");
+        final Map<Note, String> notes = groupSize > 1
+                ? Map.of(Notes.SLICE_GROUP, Integer.toString(firstIndex))
+                : Map.of(Notes.UNSLICED, "too little memory for two forks");
         final Map<PlannedRow, ForkOutcome> kept = new LinkedHashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             final ForkOutcome outcome = usable.get(rows.get(i));
@@ -228,7 +229,7 @@ final class ScenarioRunner implements AutoCloseable {
 
                 writer.discardFork(index);
                 lone.put(row, outcome);
-                final long bytes = Long.parseLong(outcome.notes().getOrDefault(ForkOutcome.RESIDENT_BYTES_NOTE, "0"));
+                final long bytes = Long.parseLong(outcome.notes().getOrDefault(Notes.RESIDENT_BYTES, "0"));
                 residentBytesByRow.put(row, bytes);
                 if (mayEndEarly && outcome.ranUnchangedCode()) {
                     rows.forEach(other -> residentBytesByRow.putIfAbsent(other, bytes));
@@ -352,7 +353,7 @@ final class ScenarioRunner implements AutoCloseable {
         for (final Map.Entry<PlannedRow, ForkOutcome> fork : forks.entrySet()) {
             final PlannedRow row = fork.getKey();
             final String reason = fork.getValue().reason();
-            if (fork.getValue().notes().containsKey(Slices.DISTORTION_NOTE) && distortionSuspects.add(row)) {
+            if (fork.getValue().notes().containsKey(Notes.SLICE_DISTORTION) && distortionSuspects.add(row)) {
                 progress.onMessage(
                         "Repeating this round's forks, because time slices may have biased " + row + ": " + reason);
             } else if (lengthenSlices(row, reason, control)) {
@@ -415,7 +416,7 @@ final class ScenarioRunner implements AutoCloseable {
         progress.onForksStart(List.of(row));
         final ForkOutcome outcome = unslicedForks.measure(launcher(row), row, index, round);
         final String reason = unsliceableReasons.getOrDefault(row, defaultReason);
-        return reason.isEmpty() ? outcome : outcome.withNotes(Map.of(Slices.UNSLICED_NOTE, reason));
+        return reason.isEmpty() ? outcome : outcome.withNotes(Map.of(Notes.UNSLICED, reason));
     }
 
     private ForkLauncher launcher(final PlannedRow row) {

@@ -1,7 +1,8 @@
 package io.fizeau.bench.engine;
 
 import io.fizeau.results.compare.ComparisonSamples;
-import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.stats.RatioEstimate;
 import java.util.ArrayList;
@@ -259,7 +260,7 @@ final class SliceControl {
         final RunResult result = outcome.result();
         if (result != null) {
             final List<String> labels = new ArrayList<>();
-            for (final String note : List.of(JarRows.METHODS_NOTE, JarRows.COUNTERS_NOTE)) {
+            for (final Note note : List.of(Notes.GROUP_METHODS, Notes.AUX_COUNTERS)) {
                 labels.addAll(List.of(outcome.notes().getOrDefault(note, "").split(" ", -1)));
             }
             // Only suites are sliced in sample mode, or record round trips. They report the median.

@@ -5,6 +5,7 @@ import io.fizeau.bench.agent.SliceReady;
 import io.fizeau.bench.agent.SliceSum;
 import io.fizeau.bench.agent.SliceTurn;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Slices;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -205,7 +206,7 @@ public final class SlicedFork implements GroupMember {
         final RunResult result = outcome.result();
         if (lacksReaper || (result != null && iterationCount == 0)) {
             final String reason = lacksReaper ? abortReason : "the benchmark never waited for its turn";
-            return outcome.withResult(null, reason).withNotes(Map.of(Slices.UNSLICED_NOTE, reason));
+            return outcome.withResult(null, reason).withNotes(Map.of(Notes.UNSLICED, reason));
         }
         if (result == null) {
             return abortReason.isEmpty() ? outcome : outcome.withResult(null, abortReason);

@@ -8,6 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -28,15 +31,15 @@ public final class ForkReport {
     private static final String FINDINGS = "findings";
 
     private final Optional<Path> destination;
-    private final Map<String, String> notes;
+    private final Map<Note, String> notes;
     private final List<ForkFinding> findings = new ArrayList<>();
 
     /** Creates the report of this fork, with the notes that describe its JVM. */
     public ForkReport() {
-        this(BenchProperties.read().notesFile(), JvmNotes.of("client"));
+        this(BenchProperties.read().notesFile(), JvmNotes.of(ForkSide.CLIENT));
     }
 
-    private ForkReport(final Optional<Path> destination, final Map<String, String> notes) {
+    private ForkReport(final Optional<Path> destination, final Map<Note, String> notes) {
         this.destination = destination;
         this.notes = notes;
     }
@@ -58,23 +61,23 @@ public final class ForkReport {
                 }
                 content.remove(FINDINGS);
                 content.properties()
-                        .forEach(note ->
-                                report.put(note.getKey(), note.getValue().asText()));
+                        .forEach(note -> report.put(
+                                new Note(note.getKey()), note.getValue().asText()));
                 Files.delete(file);
             }
         } catch (final IOException e) {
-            report.put("notes", "unavailable: " + e.getMessage());
+            report.put(Notes.UNREADABLE_REPORT, "unavailable: " + e.getMessage());
         }
         return report;
     }
 
     /** Sets a note, which the next {@link #write} stores. */
-    public synchronized void put(final String name, final String value) {
-        notes.put(name, value);
+    public synchronized void put(final Note note, final String value) {
+        notes.put(note, value);
     }
 
     /** Sets several notes, which the next {@link #write} stores. */
-    public synchronized void putAll(final Map<String, String> moreNotes) {
+    public synchronized void putAll(final Map<Note, String> moreNotes) {
         notes.putAll(moreNotes);
     }
 
@@ -95,8 +98,8 @@ public final class ForkReport {
         final StringWriter text = new StringWriter();
         try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
             json.writeStartObject();
-            for (final Map.Entry<String, String> note : notes.entrySet()) {
-                json.writeStringField(note.getKey(), note.getValue());
+            for (final Map.Entry<Note, String> note : notes.entrySet()) {
+                json.writeStringField(note.getKey().name(), note.getValue());
             }
             json.writeArrayFieldStart(FINDINGS);
             for (final ForkFinding finding : findings) {
@@ -119,7 +122,7 @@ public final class ForkReport {
     }
 
     /** Returns a copy of the notes, sorted by name. */
-    public synchronized Map<String, String> notes() {
+    public synchronized Map<Note, String> notes() {
         return new TreeMap<>(notes);
     }
 

@@ -9,6 +9,7 @@ import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.PeerMonitor;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.Note;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,13 +28,13 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
      * Returns the server's configuration, such as CPU and wait strategy. Unknown values are
      * {@code unavailable: reason}.
      */
-    Map<String, String> notes();
+    Map<Note, String> notes();
 
     /**
      * Returns up-to-date {@link #notes()}, which include threads started for connections. May block to query the
      * server.
      */
-    default Map<String, String> currentNotes() {
+    default Map<Note, String> currentNotes() {
         return notes();
     }
 

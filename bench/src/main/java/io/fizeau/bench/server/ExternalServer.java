@@ -1,6 +1,8 @@
 package io.fizeau.bench.server;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,8 +21,8 @@ public record ExternalServer(Address address) implements BenchmarkServer {
     }
 
     @Override
-    public Map<String, String> notes() {
-        return Map.of("serverCpu", UNAVAILABLE, "serverMetrics", UNAVAILABLE);
+    public Map<Note, String> notes() {
+        return Map.of(Notes.CPU.server(), UNAVAILABLE, Notes.SERVER_METRICS, UNAVAILABLE);
     }
 
     @Override

@@ -9,7 +9,8 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,11 +66,11 @@ public final class ManagedServer implements BenchmarkServer {
     }
 
     @Override
-    public Map<String, String> notes() {
+    public Map<Note, String> notes() {
         return Map.of(
-                "serverCpu",
+                Notes.CPU.server(),
                 threads.pinningError().isEmpty() ? cpus.toString() : CpuPlacement.NONE,
-                ForkResult.PROCESS_VERSION_NOTE,
+                Notes.PROCESS_VERSION,
                 process.version());
     }
 

@@ -10,6 +10,7 @@ import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.Note;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
@@ -84,7 +85,7 @@ public final class ServerControlProtocol {
             throws IOException {
         final Optional<ProcessProfiler> profiler = ProcessProfiler.startIfEnabled();
         writeLine(out, LISTENING + server.address().text());
-        server.notes().forEach((name, value) -> writeLine(out, NOTE + name + '=' + value));
+        server.notes().forEach((note, value) -> writeLine(out, NOTE + note.name() + '=' + value));
         writeLine(out, READY);
         final HeapWarmUp heap = new HeapWarmUp();
         final BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
@@ -109,7 +110,7 @@ public final class ServerControlProtocol {
             case PAUSES -> JvmPauses.read().format();
             case CHILD_CPU ->
                 Double.toString(ChildProcessCpu.scan(Set.of(), List.of()).totalNs());
-            case NOTES -> JsonLine.format(server.notes());
+            case NOTES -> JsonLine.format(Note.encode(server.notes()));
             case MANIFEST -> JsonLine.format(JvmManifest.read());
             case COUNTERS -> CounterLine.format(DatagramCounterSource.processTotals());
 

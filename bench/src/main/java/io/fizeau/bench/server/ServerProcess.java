@@ -11,6 +11,7 @@ import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.Note;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.LinkClient;
@@ -51,7 +52,7 @@ public final class ServerProcess implements BenchmarkServer {
     private final Process process;
     private final Writer commandWriter;
     private final LinkedBlockingQueue<String> responses = new LinkedBlockingQueue<>();
-    private final Map<String, String> notes = new ConcurrentSkipListMap<>();
+    private final Map<Note, String> notes = new ConcurrentSkipListMap<>();
     private volatile String error = ""; // written by the thread that reads standard error
     private @Nullable Address address; // guarded by this
     private final Optional<LinkClient> linkClient;
@@ -244,12 +245,15 @@ public final class ServerProcess implements BenchmarkServer {
     }
 
     @Override
-    public synchronized Map<String, String> currentNotes() {
-        return request(ServerControlProtocol.NOTES).map(JsonLine::parse).orElseGet(this::notes);
+    public synchronized Map<Note, String> currentNotes() {
+        return request(ServerControlProtocol.NOTES)
+                .map(JsonLine::parse)
+                .map(Note::decode)
+                .orElseGet(this::notes);
     }
 
     @Override
-    public Map<String, String> notes() {
+    public Map<Note, String> notes() {
         return Collections.unmodifiableMap(notes);
     }
 
@@ -314,7 +318,7 @@ public final class ServerProcess implements BenchmarkServer {
             } else if (response.startsWith(ServerControlProtocol.NOTE)) {
                 final String note = response.substring(ServerControlProtocol.NOTE.length());
                 final int equalsIndex = note.indexOf('=');
-                notes.put(note.substring(0, equalsIndex), note.substring(equalsIndex + 1));
+                notes.put(new Note(note.substring(0, equalsIndex)), note.substring(equalsIndex + 1));
             } else if (response.equals(ServerControlProtocol.READY) && listenAddress != null) {
                 return listenAddress;
             }

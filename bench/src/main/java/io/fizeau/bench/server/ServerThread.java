@@ -30,7 +30,9 @@ import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.OwnerThread;
-import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -213,17 +215,17 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     @Override
-    public Map<String, String> notes() {
-        final Map<String, String> notes = JvmNotes.of("server");
-        notes.put("serverTransport", transport.spec().text());
-        notes.put("serverCpu", CpuPlacement.text(settings.cpu(), threads.pinningError()));
+    public Map<Note, String> notes() {
+        final Map<Note, String> notes = JvmNotes.of(ForkSide.SERVER);
+        notes.put(Notes.SERVER_TRANSPORT, transport.spec().text());
+        notes.put(Notes.CPU.server(), CpuPlacement.text(settings.cpu(), threads.pinningError()));
         if (settings.workerCpuCount() > 1 && (!waitModel.isCallerDriven() || isPolledPerConnection)) {
-            notes.put("serverWorkerCpus", settings.workerCpus().toString());
+            notes.put(Notes.SERVER_WORKER_CPUS, settings.workerCpus().toString());
         }
-        notes.put("serverThreading", listener.threadingMode().name().toLowerCase(Locale.ROOT));
-        notes.put("serverWaits", waitStrategyName());
-        process.ifPresent(running -> notes.put(ForkResult.PROCESS_VERSION_NOTE, running.version()));
-        notes.putAll(TransportNotes.of("server", transport, threads));
+        notes.put(Notes.THREADING.server(), listener.threadingMode().name().toLowerCase(Locale.ROOT));
+        notes.put(Notes.WAITS.server(), waitStrategyName());
+        process.ifPresent(running -> notes.put(Notes.PROCESS_VERSION, running.version()));
+        notes.putAll(TransportNotes.of(ForkSide.SERVER, transport, threads));
         return notes;
     }
 

@@ -21,6 +21,7 @@ import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
@@ -167,7 +168,7 @@ class EngineTest {
 
         assertThat(run.manifest().forks()).hasSize(6).allMatch(ForkEntry::ok);
         assertThat(entries(run, "b"))
-                .extracting(entry -> entry.notes().get(Slices.UNSLICED_NOTE))
+                .extracting(entry -> entry.notes().get(Notes.UNSLICED))
                 .containsExactly(null, "IS_DISTORTED", "IS_DISTORTED");
     }
 
@@ -185,7 +186,7 @@ class EngineTest {
 
         assertThat(run(3).manifest().forks())
                 .hasSize(6)
-                .allMatch(entry -> entry.notes().containsKey(Slices.GROUP_NOTE));
+                .allMatch(entry -> entry.notes().containsKey(Notes.SLICE_GROUP));
         assertThat(forks.events).containsOnlyOnce("unsliced a", "unsliced b");
     }
 
@@ -197,7 +198,7 @@ class EngineTest {
 
         assertThat(run(2).rows()).flatMap(Row::forks).hasSize(4).allSatisfy(fork -> {
             assertThat(ForkMetrics.timeNs(fork)).isEqualTo(100);
-            assertThat(fork.note(Slices.UNSLICED_NOTE)).startsWith("slices change the score of");
+            assertThat(fork.note(Notes.UNSLICED)).startsWith("slices change the score of");
         });
     }
 
@@ -250,8 +251,8 @@ class EngineTest {
 
         assertThat(run(2).manifest().forks())
                 .hasSize(4)
-                .allMatch(entry ->
-                        entry.ok() && entry.notes().get(Slices.UNSLICED_NOTE).contains("CRASHES"));
+                .allMatch(
+                        entry -> entry.ok() && entry.notes().get(Notes.UNSLICED).contains("CRASHES"));
     }
 
     @ParameterizedTest
@@ -295,9 +296,9 @@ class EngineTest {
         List<ForkEntry> entries = run(1).manifest().forks();
 
         assertThat(entries)
-                .extracting(entry -> entry.notes().get(Slices.GROUP_NOTE))
+                .extracting(entry -> entry.notes().get(Notes.SLICE_GROUP))
                 .containsExactly("0", "0", null);
-        assertThat(entries.get(2).notes().get(Slices.UNSLICED_NOTE)).contains("memory");
+        assertThat(entries.get(2).notes().get(Notes.UNSLICED)).contains("memory");
     }
 
     @Test

@@ -7,8 +7,8 @@ import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.run.ForkFinding;
-import io.fizeau.results.run.Slices;
-import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -116,8 +116,8 @@ public final class FakeForks implements ForkLauncher {
                 : outcome(result(row, 1), "", codeNotes(row), List.of(), startNs);
     }
 
-    private Map<String, String> codeNotes(PlannedRow row) {
-        return unchangedBenchmarks.contains(row.benchmark()) ? Map.of(Variant.UNCHANGED_NOTE, "true") : Map.of();
+    private Map<Note, String> codeNotes(PlannedRow row) {
+        return unchangedBenchmarks.contains(row.benchmark()) ? Map.of(Notes.CODE_UNCHANGED, "true") : Map.of();
     }
 
     @Override
@@ -158,7 +158,7 @@ public final class FakeForks implements ForkLauncher {
     private ForkOutcome outcome(
             @Nullable RunResult result,
             String reason,
-            Map<String, String> notes,
+            Map<Note, String> notes,
             List<ForkFinding> findings,
             long startNs) {
         return new ForkOutcome(
@@ -324,9 +324,9 @@ public final class FakeForks implements ForkLauncher {
 
         @Override
         public ForkOutcome outcome() {
-            Map<String, String> notes = switch (fate) {
-                case CORRUPTS, IS_DISTORTED -> Map.of(Slices.DISTORTION_NOTE, "true");
-                case REFUSES_SLICES -> Map.of(Slices.UNSLICED_NOTE, "refused");
+            Map<Note, String> notes = switch (fate) {
+                case CORRUPTS, IS_DISTORTED -> Map.of(Notes.SLICE_DISTORTION, "true");
+                case REFUSES_SLICES -> Map.of(Notes.UNSLICED, "refused");
                 default -> codeNotes(row);
             };
             List<ForkFinding> findings =

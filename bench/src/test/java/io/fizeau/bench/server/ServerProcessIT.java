@@ -16,6 +16,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.SendMode;
+import io.fizeau.results.run.Notes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.Socket;
@@ -40,9 +41,9 @@ class ServerProcessIT {
             assertThat(server.address().text()).startsWith("127.0.0.1:");
             assertThat(server.isAlive()).isTrue();
             assertThat(server.notes())
-                    .containsEntry("serverCpu", "none")
-                    .containsEntry("serverThreading", "caller")
-                    .containsEntry("serverWaits", "yield");
+                    .containsEntry(Notes.CPU.server(), "none")
+                    .containsEntry(Notes.THREADING.server(), "caller")
+                    .containsEntry(Notes.WAITS.server(), "yield");
             assertThat(server.statistics()).hasValueSatisfying(statistics -> {
                 assertThat(statistics.messages()).isZero();
                 assertThat(statistics.cpuNs()).isPositive();

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
-import io.fizeau.results.run.Slices;
 import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import io.fizeau.validation.fault.FaultPlugin;
@@ -39,7 +39,7 @@ class SliceDistortionIT {
 
     private String unslicedReason(Row row) throws IOException {
         assertThat(Validity.of(run(), row).has(FindingKind.NOT_SLICED)).isTrue();
-        return row.successfulForks().get(0).entry().notes().get(Slices.UNSLICED_NOTE);
+        return row.successfulForks().get(0).entry().notes().get(Notes.UNSLICED);
     }
 
     private Row runFaulty(String fault, String... options) throws Exception {

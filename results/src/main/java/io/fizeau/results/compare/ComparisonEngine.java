@@ -12,12 +12,13 @@ import io.fizeau.results.metric.StallRule;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.Slices;
-import io.fizeau.results.run.Variant;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
@@ -206,7 +207,7 @@ final class ComparisonEngine {
     static boolean ranUnchangedCodeOnce(final Row row) {
         return row.forks().size() == 1
                 && row.successfulForks().stream()
-                        .anyMatch(fork -> !fork.note(Variant.UNCHANGED_NOTE).isEmpty());
+                        .anyMatch(fork -> !fork.note(Notes.CODE_UNCHANGED).isEmpty());
     }
 
     private static boolean isTail(final Metric metric) {
@@ -456,7 +457,7 @@ final class ComparisonEngine {
 
         String batchSizes() {
             return forks.stream()
-                    .map(fork -> fork.note("clientBatchBytes"))
+                    .map(fork -> fork.note(Notes.BATCH_BYTES.client()))
                     .map(bytes -> bytes.isEmpty() ? "not reported" : bytes + " B")
                     .distinct()
                     .sorted()
@@ -464,11 +465,11 @@ final class ComparisonEngine {
         }
 
         String waitStrategies() {
-            return Stream.of("client", "server")
+            return Stream.of(ForkSide.values())
                     .flatMap(side -> forks.stream()
-                            .map(fork -> fork.note(side + "Waits"))
+                            .map(fork -> fork.note(Notes.WAITS.of(side)))
                             .filter(wait -> !wait.isEmpty())
-                            .map(wait -> side + '=' + wait))
+                            .map(wait -> side.label() + '=' + wait))
                     .distinct()
                     .sorted()
                     .collect(Collectors.joining(" "));

@@ -6,6 +6,7 @@ import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
@@ -14,7 +15,6 @@ import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
-import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.validity.Validity;
@@ -340,9 +340,7 @@ public final class RunEvaluation {
         for (final Row row : run.rows()) {
             for (final ForkResult fork : row.successfulForks()) {
                 isUnused.merge(
-                        row.key().variant(),
-                        !fork.note(Variant.UNUSED_LIBRARY_NOTE).isEmpty(),
-                        Boolean::logicalAnd);
+                        row.key().variant(), !fork.note(Notes.UNUSED_LIBRARY).isEmpty(), Boolean::logicalAnd);
             }
         }
         isUnused.values().removeIf(Boolean.FALSE::equals);

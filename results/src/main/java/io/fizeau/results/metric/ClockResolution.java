@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metric;
@@ -13,9 +14,6 @@ public final class ClockResolution {
     /** The field of the manifest's host, in nanoseconds. */
     public static final String HOST_FIELD = "clockResolutionNs";
 
-    /** The fork's note with the number of operations by which JMH divides each time. */
-    public static final String OPERATIONS_NOTE = "operationsPerInvocation";
-
     private ClockResolution() {}
 
     /** Returns the smallest step of a metric in nanoseconds; 0 if the clock does not limit it. */
@@ -26,7 +24,7 @@ public final class ClockResolution {
         }
         final double stepNs = positiveOrOne(run.manifest().host().getOrDefault(HOST_FIELD, ""))
                 / positiveOrOne(row.successfulForks().stream()
-                        .map(fork -> fork.note(OPERATIONS_NOTE))
+                        .map(fork -> fork.note(Notes.OPERATIONS_PER_INVOCATION))
                         .findFirst()
                         .orElse(""));
         // Histograms count whole nanoseconds.

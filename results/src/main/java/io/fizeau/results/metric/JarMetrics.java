@@ -1,8 +1,9 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.JmhMetric;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
@@ -29,12 +30,12 @@ public final class JarMetrics {
     /** Returns the methods and then the counters of a row; none for any other kind of row. */
     static List<Metric> of(final Row row) {
         return Stream.concat(
-                        declared(row, JarRows.METHODS_NOTE),
-                        declared(row, JarRows.COUNTERS_NOTE).map(metric -> counter(row, metric)))
+                        declared(row, Notes.GROUP_METHODS),
+                        declared(row, Notes.AUX_COUNTERS).map(metric -> counter(row, metric)))
                 .toList();
     }
 
-    private static Stream<Metric> declared(final Row row, final String note) {
+    private static Stream<Metric> declared(final Row row, final Note note) {
         return row.forks().stream()
                 .filter(fork -> fork.entry().ok())
                 .limit(1)

@@ -1,6 +1,7 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metric;
@@ -93,7 +94,7 @@ public final class MetricReaders {
     }
 
     private static double batchBytes(final ForkResult fork) {
-        final String bytes = fork.note("clientBatchBytes");
+        final String bytes = fork.note(Notes.BATCH_BYTES.client());
         return bytes.matches("\\d{1,18}") ? Long.parseLong(bytes) : Double.NaN;
     }
 

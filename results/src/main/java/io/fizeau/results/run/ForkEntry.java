@@ -25,12 +25,9 @@ public record ForkEntry(
         RowKey key,
         boolean ok,
         String reason,
-        Map<String, String> notes,
+        Map<Note, String> notes,
         List<ForkFinding> findings,
         Optional<Duration> duration) {
-
-    /** The note of a fork that the interruption of its run aborted. Such a fork has not failed by itself. */
-    public static final String INTERRUPTED_NOTE = "interrupted";
 
     /** Returns whether the fork saw corruption, loss or a safety violation. */
     public boolean hasViolation() {

@@ -11,9 +11,6 @@ import java.util.Optional;
  * @param latencies the recorded histograms; available only in a run folder.
  */
 public record ForkResult(ForkEntry entry, Optional<JmhResult> result, int indexInResult, RecordedLatencies latencies) {
-    /** The note with the version of the fork's managed process; its value is empty if the process printed none. */
-    public static final String PROCESS_VERSION_NOTE = "processVersion";
-
     /** Creates a fork without histogram logs. */
     public ForkResult(final ForkEntry entry, final Optional<JmhResult> result, final int indexInResult) {
         this(entry, result, indexInResult, RecordedLatencies.NONE);
@@ -27,8 +24,8 @@ public record ForkResult(ForkEntry entry, Optional<JmhResult> result, int indexI
     /**
      * Returns the value of a note (a metadata entry in the manifest) of this fork, or an empty string if it is absent.
      */
-    public String note(final String name) {
-        return entry.notes().getOrDefault(name, "");
+    public String note(final Note note) {
+        return entry.notes().getOrDefault(note, "");
     }
 
     /** Returns all samples of the primary result; empty if JMH wrote no histograms. */

@@ -19,12 +19,6 @@ public final class JarRows {
     /** The parameter with JMH's short name of the benchmark mode. */
     public static final String MODE = "mode";
 
-    /** The fork's note with the methods of its {@code @Group}, separated by spaces. */
-    public static final String METHODS_NOTE = "groupMethods";
-
-    /** The fork's note with the names of its {@code @AuxCounters}, separated by spaces. */
-    public static final String COUNTERS_NOTE = "auxCounters";
-
     /** The parameter with the number of benchmark threads. */
     public static final String THREADS = "threads";
 

@@ -34,13 +34,6 @@ public record JvmDescription(
     /** The key of the flags that environment variables set. A manifest omits it if there are none. */
     public static final String ENVIRONMENT_KEY = "environmentFlags";
 
-    /** The note with the version, collector and heap size of a fork, such as {@code 17.0.9 G1 heap 512m}. */
-    public static final String CLIENT_NOTE = "clientJvm";
-
-    /** The same note for a server that the fork started. */
-    public static final String SERVER_NOTE = "serverJvm";
-
-    private static final String SERVER_OPTIONS_NOTE = "serverJvmArgs";
     private static final Pattern NOTE = Pattern.compile("(\\S+) (?:unknown GC|(\\w+)) heap (\\d{1,9})m");
 
     /** {@code --redact} can shorten a path to one that starts with a dot or a tilde. */
@@ -70,7 +63,7 @@ public record JvmDescription(
                 .filter(result ->
                         !result.jdkVersion().isEmpty() || !result.jvmArgs().isEmpty())
                 .map(result -> {
-                    final JvmDescription noted = ofNote(fork.note(CLIENT_NOTE), result.jvmArgs());
+                    final JvmDescription noted = ofNote(fork.note(Notes.JVM.client()), result.jvmArgs());
                     return new JvmDescription(
                             result.jdkVersion(),
                             result.conditions().getOrDefault(JmhResult.VM, ""),
@@ -82,9 +75,9 @@ public record JvmDescription(
 
     /** Returns the JVM of a fork's server; empty if the fork started none. */
     static Optional<JvmDescription> ofServer(final ForkResult fork) {
-        return Optional.of(fork.note(SERVER_NOTE))
+        return Optional.of(fork.note(Notes.JVM.server()))
                 .filter(note -> !note.isEmpty())
-                .map(note -> ofNote(note, words(fork.note(SERVER_OPTIONS_NOTE))));
+                .map(note -> ofNote(note, words(fork.note(Notes.JVM_ARGS.server()))));
     }
 
     private static JvmDescription ofNote(final String note, final List<String> arguments) {

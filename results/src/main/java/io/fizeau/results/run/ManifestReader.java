@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -235,7 +236,7 @@ final class ManifestReader {
 
     static ReportedFork report(final JsonNode fork) {
         return new ReportedFork(
-                textMap(fork.path("notes")),
+                Collections.unmodifiableMap(Note.decode(textMap(fork.path("notes")))),
                 fork.path("findings").valueStream().map(ManifestReader::finding).toList());
     }
 

@@ -9,7 +9,7 @@ import java.util.Map;
  * @param notes as in {@link ForkEntry#notes}.
  * @param findings as in {@link ForkEntry#findings}.
  */
-public record ReportedFork(Map<String, String> notes, List<ForkFinding> findings) {
+public record ReportedFork(Map<Note, String> notes, List<ForkFinding> findings) {
     /** The field of a JMH entry that lists these, in the order of its forks. */
     public static final String FIELD = "fizeauForks";
 

@@ -267,8 +267,10 @@ public final class RunParts {
             fork.set(
                     "notes",
                     shallowCopy(fork.path("notes"))
-                            .put("part", part.number())
-                            .put("host", manifest.path("host").path("hostName").asText()));
+                            .put(Notes.PART.name(), part.number())
+                            .put(
+                                    Notes.PART_HOST.name(),
+                                    manifest.path("host").path("hostName").asText()));
             if (isDivided && !manifest.path("complete").asBoolean()) {
                 final ArrayNode findings = fork.putArray("findings").add(Json.MAPPER.<JsonNode>valueToTree(UNFINISHED));
                 partFork.path("findings").forEach(findings::add);

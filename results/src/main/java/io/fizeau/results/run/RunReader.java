@@ -54,7 +54,7 @@ public final class RunReader {
         }
         final int rounds = Math.max(1, run.manifest().rounds().finished());
         final Run result = run.filter(fork -> fork.hasViolation()
-                || (fork.ok() ? fork.round() < rounds : !fork.notes().containsKey(ForkEntry.INTERRUPTED_NOTE)));
+                || (fork.ok() ? fork.round() < rounds : !fork.notes().containsKey(Notes.INTERRUPTED)));
         if (result.rows().isEmpty()) {
             throw ResultsException.emptyRun(location, "no fork has finished");
         }

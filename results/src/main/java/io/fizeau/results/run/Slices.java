@@ -12,20 +12,12 @@ public final class Slices {
     /** The secondary result with the time from the end of the group's previous slice to the start of a slice's lead-in. */
     public static final String BOUNDARY = "slice:boundary";
 
-    /** The note that identifies the forks that ran together. */
-    public static final String GROUP_NOTE = "sliceGroup";
-
-    /** The note that records why a fork ran unsliced although time slicing was requested. */
-    public static final String UNSLICED_NOTE = "unsliced";
-
-    /** The note of a fork that failed because slicing would distort its results. */
-    public static final String DISTORTION_NOTE = "sliceDistortion";
-
     private Slices() {}
 
     /** Returns whether a fork was time-sliced. */
     public static boolean isSliced(final ForkResult fork) {
-        return fork.secondary(DURATION).isPresent() || !fork.note(GROUP_NOTE).isEmpty();
+        return fork.secondary(DURATION).isPresent()
+                || !fork.note(Notes.SLICE_GROUP).isEmpty();
     }
 
     /** Returns a secondary result for each slice; empty if the fork was not sliced. */

@@ -36,18 +36,6 @@ public record Variant(
     /** The key of a row's parameters that holds the name of its variant. */
     public static final String PARAMETER = "variant";
 
-    /**
-     * The note of a fork with replaced libraries. It has the file names of those that the fork used and that differ
-     * from the build's own, separated by spaces.
-     */
-    public static final String LIBRARIES_NOTE = "libraries";
-
-    /** The note of a fork that ran neither the replaced library that the user named, nor any other that differs. */
-    public static final String UNUSED_LIBRARY_NOTE = "unusedLibrary";
-
-    /** The note of a fork that cannot have met any of the classes in which the variants differ. */
-    public static final String UNCHANGED_NOTE = "codeUnchanged";
-
     /** Returns a copy with the metadata of the client's and the server's JVM. */
     public Variant withJvms(final Map<String, String> clientJvm, final Map<String, String> serverJvm) {
         return new Variant(

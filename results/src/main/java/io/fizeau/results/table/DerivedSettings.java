@@ -6,6 +6,7 @@ import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.TransportParameter;
@@ -25,8 +26,6 @@ import java.util.stream.Stream;
 
 /** Shows how the rows of a run were configured beyond what their names say. Stateless. */
 final class DerivedSettings {
-    private static final String SETTINGS_NOTE = "clientSettings";
-
     private DerivedSettings() {}
 
     /** Returns a line for each suite in which an option is neither in a row's spec nor at its listed default. */
@@ -44,10 +43,12 @@ final class DerivedSettings {
                                         ? run.transportName(row.key().transport())
                                         : row.key().variant(),
                                 any -> new LinkedHashMap<>());
-                final Map<String, String> derived = new TreeMap<>(
-                        TransportParameter.parse(fork.note(SETTINGS_NOTE)).options());
+                final Map<String, String> derived =
+                        new TreeMap<>(TransportParameter.parse(fork.note(Notes.SETTINGS.client()))
+                                .options());
                 derived.keySet()
-                        .retainAll(List.of(fork.note("clientNonDefaultOptions").split(",", -1)));
+                        .retainAll(List.of(
+                                fork.note(Notes.NON_DEFAULT_OPTIONS.client()).split(",", -1)));
                 derived.keySet()
                         .removeAll(TransportParameter.parse(row.key().transport())
                                 .options()
@@ -93,7 +94,8 @@ final class DerivedSettings {
         for (final Scenario scenario : evaluation.scenarios()) {
             final Map<Object, List<ScenarioMember>> byConfiguration = scenario.members().stream()
                     .filter(member -> member.row().successfulForks().stream()
-                            .anyMatch(fork -> !fork.note(SETTINGS_NOTE).isEmpty()))
+                            .anyMatch(
+                                    fork -> !fork.note(Notes.SETTINGS.client()).isEmpty()))
                     .collect(Collectors.groupingBy(
                             member -> configuration(evaluation.run(), member.row()),
                             LinkedHashMap::new,
@@ -118,13 +120,13 @@ final class DerivedSettings {
         final ForkResult fork = row.successfulForks().get(0);
         // The settings of a cluster's client end below the consensus protocol.
         final List<String> furtherLayers = Stream.of(row.key().transport().split("\\+", -1))
-                .skip(fork.note(SETTINGS_NOTE).split("\\+", -1).length)
+                .skip(fork.note(Notes.SETTINGS.client()).split("\\+", -1).length)
                 .toList();
         return List.of(
                 params,
                 furtherLayers,
-                fork.note(SETTINGS_NOTE),
-                fork.note("serverSettings"),
+                fork.note(Notes.SETTINGS.client()),
+                fork.note(Notes.SETTINGS.server()),
                 run.manifest()
                         .comparison()
                         .variant(row.key().variant())

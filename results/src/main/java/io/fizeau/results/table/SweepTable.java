@@ -9,6 +9,7 @@ import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -34,15 +35,6 @@ import java.util.stream.Stream;
  * @param curves one per variant, transport and scenario.
  */
 public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) implements CommandOutput {
-    /** The key of the fork note with the outcome of a step. */
-    public static final String OUTCOME_NOTE = "sweep";
-
-    /** The key of the fork note with the reason for that outcome. */
-    public static final String REASON_NOTE = "sweepReason";
-
-    /** The key of the note on the last fork of a confirmation: the number of forks for which its outcome stands. */
-    public static final String CONFIRMATION_NOTE = "sweepConfirmation";
-
     private static final String CSV_HEADER =
             "label,complete,variant,transport,wait_strategy,message_bytes,impair,params,"
                     + "offered_per_s,sent_per_s,p50_ns,p99_ns,p999_ns,schedule_lag_p99_ns,sustained,failed,inconclusive,outcome,reason,"
@@ -230,7 +222,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 inconclusiveCount,
                 !confirmations.isEmpty(),
                 decisions.stream()
-                        .map(fork -> fork.note(REASON_NOTE))
+                        .map(fork -> fork.note(Notes.SWEEP_REASON))
                         .filter(reason -> !reason.isEmpty())
                         .distinct()
                         .toList(),
@@ -251,12 +243,12 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
 
     private static int count(final List<ForkResult> decisions, final RateOutcome outcome) {
         return decisions.stream()
-                .filter(fork -> fork.note(OUTCOME_NOTE).equals(outcome.label()))
-                .mapToInt(fork -> endsConfirmation(fork) ? Integer.parseInt(fork.note(CONFIRMATION_NOTE)) : 1)
+                .filter(fork -> fork.note(Notes.SWEEP_OUTCOME).equals(outcome.label()))
+                .mapToInt(fork -> endsConfirmation(fork) ? Integer.parseInt(fork.note(Notes.SWEEP_CONFIRMATION)) : 1)
                 .sum();
     }
 
     private static boolean endsConfirmation(final ForkResult fork) {
-        return fork.note(CONFIRMATION_NOTE).matches("\\d{1,3}");
+        return fork.note(Notes.SWEEP_CONFIRMATION).matches("\\d{1,3}");
     }
 }

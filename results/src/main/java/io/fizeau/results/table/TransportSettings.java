@@ -10,7 +10,9 @@ import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.ForkSide;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metrics;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 
 /** Presents the effective settings and threads that transports reported. Stateless. */
 final class TransportSettings {
-    private static final List<String> SIDES = List.of("client", "server");
+    private static final List<ForkSide> SIDES = List.of(ForkSide.values());
 
     /** The share of the time per message from which unequal work of the harness distorts a ratio. */
     private static final double MIN_PAYLOAD_SHARE = 0.05;
@@ -39,7 +41,7 @@ final class TransportSettings {
     static List<LabeledText> drivers(final RunEvaluation evaluation) {
         final String drivers = evaluation.run().rows().stream()
                 .flatMap(row -> row.successfulForks().stream()
-                        .filter(fork -> !fork.note("clientDriver").isEmpty())
+                        .filter(fork -> !fork.note(Notes.DRIVER.client()).isEmpty())
                         .map(fork -> (row.key().variant().isEmpty()
                                         ? evaluation
                                                 .run()
@@ -62,7 +64,7 @@ final class TransportSettings {
         final String versions = evaluation.scenarios().stream()
                 .flatMap(scenario -> scenario.members().stream())
                 .flatMap(member -> member.row().successfulForks().stream()
-                        .map(fork -> fork.note(ForkResult.PROCESS_VERSION_NOTE))
+                        .map(fork -> fork.note(Notes.PROCESS_VERSION))
                         .filter(version -> !version.isEmpty())
                         .map(version -> member.name() + " ran version " + version))
                 .distinct()
@@ -150,21 +152,21 @@ final class TransportSettings {
     static Stream<LabeledText> details(final Row row) {
         return SIDES.stream()
                 .flatMap(side -> row.successfulForks().stream()
-                        .filter(fork -> !fork.note(side + "Settings").isEmpty())
+                        .filter(fork -> !fork.note(Notes.SETTINGS.of(side)).isEmpty())
                         .map(fork -> new LabeledText(
-                                side,
-                                fork.note(side + "Settings")
+                                side.label(),
+                                fork.note(Notes.SETTINGS.of(side))
                                                 .replaceAll("[?&]", " ")
                                                 .replace("+", " +") + "; transport threads: "
-                                        + fork.note(side + "TransportThreads"))))
+                                        + fork.note(Notes.TRANSPORT_THREADS.of(side)))))
                 .distinct();
     }
 
     private static String describeDriver(final ForkResult fork) {
-        final String client = fork.note("clientDriver");
-        final String server = fork.note("serverDriver");
+        final String client = fork.note(Notes.DRIVER.client());
+        final String server = fork.note(Notes.DRIVER.server());
         final boolean isPinned = SIDES.stream()
-                .allMatch(side -> fork.note(side + "DriverUnpinned").isEmpty());
+                .allMatch(side -> fork.note(Notes.DRIVER_UNPINNED.of(side)).isEmpty());
         return (server.isEmpty() || server.equals(client) ? client : "client " + client + ", server " + server)
                 + (isPinned ? "" : " (threads not pinned)");
     }

@@ -5,6 +5,7 @@ import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -167,7 +168,7 @@ final class VariantSummary {
             for (final Row row : run.rows()) {
                 final List<String> notes = row.successfulForks().stream()
                         .filter(fork -> row.key().variant().equals(variant.name()))
-                        .flatMap(fork -> Stream.ofNullable(fork.entry().notes().get(Variant.LIBRARIES_NOTE)))
+                        .flatMap(fork -> Stream.ofNullable(fork.entry().notes().get(Notes.LIBRARIES)))
                         .toList();
                 notes.stream()
                         .filter(note -> !note.isEmpty())

@@ -3,6 +3,8 @@ package io.fizeau.results.table;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,8 +14,8 @@ final class WaitColumn {
     static final GridColumn HEADING = GridColumn.left("wait");
 
     /** A transport's own threads receive if it has any, or else the receivers of an open loop, or else the benchmark's thread. */
-    private static final List<String> CLIENT_NOTES =
-            List.of("clientTransportWaits", "clientReceiversWait", "clientWaits");
+    private static final List<Note> CLIENT_NOTES =
+            List.of(Notes.CLIENT_TRANSPORT_WAITS, Notes.CLIENT_RECEIVERS_WAIT, Notes.WAITS.client());
 
     /** The note of a server that is not Fizeau's. */
     private static final String UNKNOWN = "unknown";
@@ -45,7 +47,7 @@ final class WaitColumn {
                 .filter(note -> !note.isEmpty())
                 .findFirst()
                 .orElse("");
-        return Stream.of(client, fork.note("serverWaits"))
+        return Stream.of(client, fork.note(Notes.WAITS.server()))
                 .filter(note -> !note.isEmpty() && !note.equals(UNKNOWN))
                 .distinct()
                 .collect(Collectors.joining("/"));

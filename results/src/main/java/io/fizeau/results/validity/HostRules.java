@@ -5,6 +5,9 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import java.util.LinkedHashMap;
@@ -37,42 +40,42 @@ final class HostRules {
     }
 
     private static Stream<Finding> spinningThreads(final ForkEntry fork) {
-        final Map<String, String> notes = fork.notes();
+        final Map<Note, String> notes = fork.notes();
         final Map<String, Integer> spinningThreadsByRole = new LinkedHashMap<>();
-        if (SPIN.equals(notes.get("clientWaits"))) {
-            final int threads = Math.max(1, parseCount(notes.get("clientThreads")));
+        if (SPIN.equals(notes.get(Notes.WAITS.client()))) {
+            final int threads = Math.max(1, parseCount(notes.get(Notes.CLIENT_THREADS)));
             spinningThreadsByRole.put("client", threads);
         }
-        final int receivers = parseCount(notes.get("clientReceivers"));
-        if (receivers > 0 && SPIN.equals(notes.get("clientReceiversWait"))) {
+        final int receivers = parseCount(notes.get(Notes.CLIENT_RECEIVERS));
+        if (receivers > 0 && SPIN.equals(notes.get(Notes.CLIENT_RECEIVERS_WAIT))) {
             spinningThreadsByRole.put("receiver", receivers);
         }
-        if (SPIN.equals(notes.get("clientTransportWaits"))) {
+        if (SPIN.equals(notes.get(Notes.CLIENT_TRANSPORT_WAITS))) {
             spinningThreadsByRole.put("client transport", 1);
         }
         // An external server reports no notes and may be on another host.
-        if (SPIN.equals(notes.get("serverWaits"))) {
+        if (SPIN.equals(notes.get(Notes.WAITS.server()))) {
             spinningThreadsByRole.put(
-                    "internal".equals(notes.get("serverThreading")) ? "server transport" : "server", 1);
+                    "internal".equals(notes.get(Notes.THREADING.server())) ? "server transport" : "server", 1);
         }
-        addDriver(spinningThreadsByRole, "client", notes);
-        addDriver(spinningThreadsByRole, "server", notes);
+        addDriver(spinningThreadsByRole, ForkSide.CLIENT, notes);
+        addDriver(spinningThreadsByRole, ForkSide.SERVER, notes);
         final int count = spinningThreadsByRole.values().stream()
                 .mapToInt(Integer::intValue)
                 .sum();
-        final int allowedCpuCount = cpuCount(notes.getOrDefault("allowedCpus", ""));
+        final int allowedCpuCount = cpuCount(notes.getOrDefault(Notes.ALLOWED_CPUS, ""));
         final String roles = spinningThreadsByRole.entrySet().stream()
                 .map(role -> role.getValue() + " " + role.getKey())
                 .collect(Collectors.joining(", "));
         if (allowedCpuCount > 0 && count > allowedCpuCount) {
             return Stream.of(oversubscribed(count, roles, allowedCpuCount));
         }
-        final String clientCpu = notes.getOrDefault("clientCpu", "");
-        final boolean isShared = clientCpu.matches("\\d+") && clientCpu.equals(notes.get("serverCpu"));
-        if (isShared && SPIN.equals(notes.get("clientWaits")) && SPIN.equals(notes.get("serverWaits"))) {
+        final String clientCpu = notes.getOrDefault(Notes.CPU.client(), "");
+        final boolean isShared = clientCpu.matches("\\d+") && clientCpu.equals(notes.get(Notes.CPU.server()));
+        if (isShared && SPIN.equals(notes.get(Notes.WAITS.client())) && SPIN.equals(notes.get(Notes.WAITS.server()))) {
             return Stream.of(oversubscribed(2, "1 client, 1 server", 1));
         }
-        final int coreCount = parseCount(notes.get("usableCores"));
+        final int coreCount = parseCount(notes.get(Notes.USABLE_CORES));
         return coreCount > 0 && count > coreCount
                 ? Stream.of(Finding.warning(
                         FindingKind.TOO_FEW_CORES,
@@ -112,26 +115,26 @@ final class HostRules {
 
     /** Reports a socket buffer that the kernel has capped, and the command that lifts the cap. */
     static Stream<Finding> cappedBuffers(final Run run, final Row row) {
-        return Stream.of("client", "server")
+        return Stream.of(ForkSide.values())
                 .flatMap(side -> row.successfulForks().stream()
-                        .filter(fork -> !fork.note(side + "BufferCap").isEmpty())
+                        .filter(fork -> !fork.note(Notes.BUFFER_CAP.of(side)).isEmpty())
                         .limit(1)
                         .filter(fork -> Diagnosis.isLimitedByBuffer(
-                                row, Boolean.parseBoolean(fork.note(side + "BufferCapsWindow"))))
+                                row, Boolean.parseBoolean(fork.note(Notes.BUFFER_CAPS_WINDOW.of(side)))))
                         .map(fork -> Finding.warning(
                                 FindingKind.BUFFER_CAPPED,
                                 "limited by a socket buffer that the kernel capped ({buffers}): {remedy}",
-                                fork.note(side + "BufferCap"),
-                                fork.note(side + "BufferRemedy"))))
+                                fork.note(Notes.BUFFER_CAP.of(side)),
+                                fork.note(Notes.BUFFER_REMEDY.of(side)))))
                 .distinct();
     }
 
     /** Adds the threads of an embedded media driver. */
     private static void addDriver(
-            final Map<String, Integer> spinningThreadsByRole, final String side, final Map<String, String> notes) {
-        final int threads = parseCount(notes.get(side + "DriverSpins"));
+            final Map<String, Integer> spinningThreadsByRole, final ForkSide side, final Map<Note, String> notes) {
+        final int threads = parseCount(notes.get(Notes.DRIVER_SPINS.of(side)));
         if (threads > 0) {
-            spinningThreadsByRole.put(side + " media driver", threads);
+            spinningThreadsByRole.put(side.label() + " media driver", threads);
         }
     }
 

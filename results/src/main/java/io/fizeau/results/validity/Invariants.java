@@ -5,6 +5,7 @@ import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.WorkloadLabel;
@@ -108,7 +109,7 @@ final class Invariants {
 
     /** Checks goodput, because {@code wire:bytes} also counts the reverse direction and the packets that are dropped. */
     private static Stream<Finding> linkRate(final Run run, final Row row, final ForkResult fork) {
-        final double linkMbit = new LinkParameter(fork.note("impairment")).bitsPerSecond() / 1e6;
+        final double linkMbit = new LinkParameter(fork.note(Notes.IMPAIRMENT)).bitsPerSecond() / 1e6;
         if (Double.isNaN(linkMbit)) {
             return Stream.empty();
         }
@@ -133,7 +134,7 @@ final class Invariants {
                         .isPresent();
         return isThroughputRow(row)
                 && !isCompressible
-                && fork.note("server").equals("process")
+                && fork.note(Notes.SERVER).equals("process")
                 && run.transport(row.key())
                         .filter(transport -> transport.guarantees().contains("cross-host"))
                         .isPresent();

@@ -5,6 +5,7 @@ import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import java.util.List;
@@ -21,17 +22,17 @@ final class LinkRules {
 
     /** Returns whether any fork of the row ran over an impaired link. */
     static boolean isImpaired(final Row row) {
-        return row.forks().stream().anyMatch(fork -> !NO_IMPAIRMENT.contains(fork.note("impairment")))
+        return row.forks().stream().anyMatch(fork -> !NO_IMPAIRMENT.contains(fork.note(Notes.IMPAIRMENT)))
                 || !NO_IMPAIRMENT.contains(row.key().param("impair"));
     }
 
     static Stream<Finding> findings(final Run run, final Row row) {
         final List<ForkResult> emulatedForks = row.successfulForks().stream()
-                .filter(fork -> fork.entry().notes().containsKey("link"))
+                .filter(fork -> fork.entry().notes().containsKey(Notes.LINK))
                 .toList();
         final String impairment = row.key().param("impair");
         final long overrunCount = emulatedForks.stream()
-                .filter(fork -> fork.note("link.receiverOverruns").matches("0*[1-9]\\d*"))
+                .filter(fork -> fork.note(Notes.LINK_RECEIVER_OVERRUNS).matches("0*[1-9]\\d*"))
                 .count();
         final Stream.Builder<Finding> findings = Stream.builder();
         emulatedForks.stream().flatMap(fork -> fault(row, fork)).distinct().forEach(findings);
@@ -71,8 +72,8 @@ final class LinkRules {
     }
 
     private static Stream<Finding> fault(final Row row, final ForkResult fork) {
-        final String detail = fork.entry().notes().getOrDefault("link.verdict", "no report");
-        return switch (fork.note("link.status")) {
+        final String detail = fork.entry().notes().getOrDefault(Notes.LINK_VERDICT, "no report");
+        return switch (fork.note(Notes.LINK_STATUS)) {
             case "OK" -> Stream.empty();
             // Host stalls also delay the emulator. They are part of the latency, and the row reports them.
             case "DELAY_INACCURATE" ->
@@ -91,7 +92,7 @@ final class LinkRules {
     private static boolean isRarelyInaccurate(final Row row) {
         return FORKS_PER_OUTLIER
                         * row.successfulForks().stream()
-                                .filter(fork -> fork.note("link.status").equals("DELAY_INACCURATE"))
+                                .filter(fork -> fork.note(Notes.LINK_STATUS).equals("DELAY_INACCURATE"))
                                 .count()
                 <= row.successfulForks().size();
     }

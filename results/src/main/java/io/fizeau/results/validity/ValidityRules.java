@@ -11,12 +11,12 @@ import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
-import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.TckOutcome;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Metrics;
@@ -134,13 +134,13 @@ final class ValidityRules {
     }
 
     private static Stream<Finding> checkFallbacks(final Run run, final Row row) {
-        return Stream.concat(notes(row, "clientFallback"), notes(row, "serverFallback"))
+        return Stream.concat(notes(row, Notes.FALLBACK.client()), notes(row, Notes.FALLBACK.server()))
                 .distinct()
                 .map(fallback -> Finding.warning(FindingKind.FALLBACK, "fallback: {fallback}", fallback));
     }
 
-    private static Stream<String> notes(final Row row, final String name) {
-        return row.forks().stream().map(fork -> fork.note(name)).filter(note -> !note.isEmpty());
+    private static Stream<String> notes(final Row row, final Note key) {
+        return row.forks().stream().map(fork -> fork.note(key)).filter(note -> !note.isEmpty());
     }
 
     private static Stream<Finding> checkAvailability(final Run run, final Row row) {
@@ -191,15 +191,15 @@ final class ValidityRules {
      */
     private static Stream<Finding> checkSameJvm(final Run run, final Row row) {
         return row.successfulForks().stream()
-                .filter(fork -> !fork.note(JvmDescription.CLIENT_NOTE).isEmpty()
-                        && !fork.note(JvmDescription.SERVER_NOTE).isEmpty())
-                .filter(fork -> !fork.note(JvmDescription.CLIENT_NOTE).equals(fork.note(JvmDescription.SERVER_NOTE)))
+                .filter(fork -> !fork.note(Notes.JVM.client()).isEmpty()
+                        && !fork.note(Notes.JVM.server()).isEmpty())
+                .filter(fork -> !fork.note(Notes.JVM.client()).equals(fork.note(Notes.JVM.server())))
                 .map(fork -> Finding.invalid(
                         FindingKind.JVM_MISMATCH,
                         "JVMs differ",
                         "client and server ran on different JVMs: {client} and {server}",
-                        fork.note(JvmDescription.CLIENT_NOTE),
-                        fork.note(JvmDescription.SERVER_NOTE)))
+                        fork.note(Notes.JVM.client()),
+                        fork.note(Notes.JVM.server())))
                 .distinct();
     }
 
@@ -340,7 +340,7 @@ final class ValidityRules {
 
     private static Stream<Finding> checkTimeSlicing(final Run run, final Row row) {
         final List<String> reasons = row.successfulForks().stream()
-                .map(fork -> fork.note(Slices.UNSLICED_NOTE))
+                .map(fork -> fork.note(Notes.UNSLICED))
                 .filter(reason -> !reason.isEmpty())
                 .toList();
         return reasons.stream()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
@@ -149,7 +150,7 @@ class TimeSlicesTest {
                         "sample",
                         result("ns/op", cycle -> lowLatencyNs),
                         secondary)
-                .note(Slices.GROUP_NOTE, Integer.toString(2 * round));
+                .note(Notes.SLICE_GROUP, Integer.toString(2 * round));
     }
 
     private static String result(String unit, IntToDoubleFunction ofCycle) {

@@ -60,7 +60,7 @@ class RunPartsTest {
         assertThat(merged.forks()).extracting(ForkEntry::index).containsExactly(0, 1, 2, 3, 4, 5);
         assertThat(merged.forks()).extracting(ForkEntry::round).containsExactly(0, 1, 2, 3, 4, 5);
         assertThat(merged.forks().get(3).file()).isEqualTo("parts/1/20260101T000000Z-run/jmh/001.json");
-        assertThat(merged.forks().get(3).notes()).containsEntry("part", "1").containsEntry("host", "n1");
+        assertThat(merged.forks().get(3).notes()).containsEntry(Notes.PART, "1").containsEntry(Notes.PART_HOST, "n1");
     }
 
     @Test

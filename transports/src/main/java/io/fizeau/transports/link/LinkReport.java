@@ -36,6 +36,9 @@ public record LinkReport(
     /** The detail that says how the user can prevent unscheduled drops, if the link knows a way. */
     public static final String DROP_REMEDY = "dropRemedy";
 
+    /** The detail that counts the packets that a full socket receive buffer dropped behind the link. */
+    public static final String RECEIVER_OVERRUNS = "receiverOverruns";
+
     /** The maximum mean delay error as a fraction of the configured delay. */
     public static final double DELAY_TOLERANCE = 0.10;
 

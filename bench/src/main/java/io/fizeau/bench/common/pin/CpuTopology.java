@@ -2,6 +2,8 @@ package io.fizeau.bench.common.pin;
 
 import io.fizeau.core.host.Cgroups;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,8 +76,12 @@ public final class CpuTopology {
     }
 
     /** Returns the notes from which a result tells whether the spinning threads of a fork fit the given CPUs. */
-    public Map<String, String> notes(final CpuSet allowedCpus) {
-        return Map.of("allowedCpus", allowedCpus.toString(), "usableCores", Integer.toString(coreCount(allowedCpus)));
+    public Map<Note, String> notes(final CpuSet allowedCpus) {
+        return Map.of(
+                Notes.ALLOWED_CPUS,
+                allowedCpus.toString(),
+                Notes.USABLE_CORES,
+                Integer.toString(coreCount(allowedCpus)));
     }
 
     CpuLocation locate(final int cpu) {

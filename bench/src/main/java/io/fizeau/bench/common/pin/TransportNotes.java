@@ -7,6 +7,9 @@ import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.EffectiveSettings;
 import io.fizeau.core.transport.ThreadRoleKind;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,27 +29,26 @@ public final class TransportNotes {
     /**
      * Returns the notes of one process.
      *
-     * @param side the prefix of each key: {@code client} or {@code server}.
      * @param threads the thread factory of the open node.
      */
-    public static Map<String, String> of(
-            final String side, final ConfiguredTransport transport, final PinnedThreads threads) {
+    public static Map<Note, String> of(
+            final ForkSide side, final ConfiguredTransport transport, final PinnedThreads threads) {
         final EffectiveSettings effectiveSettings = transport.effectiveSettings();
         final List<NodeThread> nodeThreads = threads.nodeThreads();
-        final Map<String, String> notes = new LinkedHashMap<>();
-        notes.put(side + "Settings", transport.effectiveSpec().text());
-        notes.put(side + "NonDefaultOptions", String.join(",", transport.nonDefaultOptions()));
+        final Map<Note, String> notes = new LinkedHashMap<>();
+        notes.put(Notes.SETTINGS.of(side), transport.effectiveSpec().text());
+        notes.put(Notes.NON_DEFAULT_OPTIONS.of(side), String.join(",", transport.nonDefaultOptions()));
         notes.put(
-                side + "TransportThreads",
+                Notes.TRANSPORT_THREADS.of(side),
                 describe(nodeThreads, threads.pinningError().isEmpty()));
         if (effectiveSettings.batchBytes() > 0) {
-            notes.put(side + "BatchBytes", Integer.toString(effectiveSettings.batchBytes()));
+            notes.put(Notes.BATCH_BYTES.of(side), Integer.toString(effectiveSettings.batchBytes()));
         }
         if (!effectiveSettings.driverMode().isEmpty()) {
-            notes.put(side + "Driver", effectiveSettings.driverMode());
+            notes.put(Notes.DRIVER.of(side), effectiveSettings.driverMode());
         }
         if (!effectiveSettings.fallback().isEmpty()) {
-            notes.put(side + "Fallback", effectiveSettings.fallback());
+            notes.put(Notes.FALLBACK.of(side), effectiveSettings.fallback());
         }
         addBufferCap(notes, side, transport);
         final long spinningCount = nodeThreads.stream()
@@ -54,7 +56,7 @@ public final class TransportNotes {
                 .filter(role -> role.spins() && role.kind() != ThreadRoleKind.WORKER)
                 .count();
         if (spinningCount > 0) {
-            notes.put(side + "DriverSpins", Long.toString(spinningCount));
+            notes.put(Notes.DRIVER_SPINS.of(side), Long.toString(spinningCount));
         }
         final long unpinnedCount = nodeThreads.stream()
                 .filter(thread -> thread.role().kind() == ThreadRoleKind.DRIVER)
@@ -62,14 +64,14 @@ public final class TransportNotes {
                         thread.cpus().size() != 1 || !threads.pinningError().isEmpty())
                 .count();
         if (unpinnedCount > 0) {
-            notes.put(side + "DriverUnpinned", Long.toString(unpinnedCount));
+            notes.put(Notes.DRIVER_UNPINNED.of(side), Long.toString(unpinnedCount));
         }
         return notes;
     }
 
     /** Records the socket buffers that the kernel has capped, and whether one of them sets the window. */
     private static void addBufferCap(
-            final Map<String, String> notes, final String side, final ConfiguredTransport transport) {
+            final Map<Note, String> notes, final ForkSide side, final ConfiguredTransport transport) {
         final List<BufferGrant> grants = StandardOptions.bufferGrants(
                 transport.transport().options(), transport.effectiveSettings().options());
         final List<BufferGrant> capped =
@@ -84,13 +86,15 @@ public final class TransportNotes {
         for (final BufferGrant grant : capped) {
             granted = granted.with(grant.option(), Integer.toString(grant.grantedBytes()));
         }
-        notes.put(side + "Settings", granted.text());
-        notes.put(side + "BufferCap", capped.stream().map(BufferGrant::text).collect(Collectors.joining(", ")));
+        notes.put(Notes.SETTINGS.of(side), granted.text());
         notes.put(
-                side + "BufferCapsWindow",
+                Notes.BUFFER_CAP.of(side),
+                capped.stream().map(BufferGrant::text).collect(Collectors.joining(", ")));
+        notes.put(
+                Notes.BUFFER_CAPS_WINDOW.of(side),
                 Boolean.toString(capped.stream().anyMatch(grant -> grant.grantedBytes() == windowBytes)));
         notes.put(
-                side + "BufferRemedy",
+                Notes.BUFFER_REMEDY.of(side),
                 Collections.max(capped, Comparator.comparingInt(BufferGrant::requestedBytes))
                         .remedy());
     }

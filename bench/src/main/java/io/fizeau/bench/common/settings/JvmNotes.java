@@ -4,6 +4,10 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
+import io.fizeau.results.run.SideNote;
 import io.fizeau.transports.link.JvmCommand;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -27,20 +31,14 @@ public final class JvmNotes {
     private static final int BUFFER_BYTES = 1 << 20;
 
     /** Read once, because a server also returns its notes between iterations. */
-    private static final Map<String, String> NOTES = read();
+    private static final Map<SideNote, String> NOTES = read();
 
     private JvmNotes() {}
 
-    /**
-     * Returns the notes of this process in a new, mutable map.
-     *
-     * @param side the prefix of each name, {@code client} or {@code server}.
-     * @return {@code Jvm} (such as {@code 17.0.9 G1 heap 512m}), {@code JvmArgs} (the options that servers share),
-     *     {@code Build} (a checksum of the jar) and, if there are plug-ins, {@code Plugins} (a checksum of their files).
-     */
-    public static Map<String, String> of(final String side) {
-        final Map<String, String> notes = new LinkedHashMap<>();
-        NOTES.forEach((name, value) -> notes.put(side + name, value));
+    /** Returns the notes of this process in a new, mutable map. */
+    public static Map<Note, String> of(final ForkSide side) {
+        final Map<Note, String> notes = new LinkedHashMap<>();
+        NOTES.forEach((note, value) -> notes.put(note.of(side), value));
         return notes;
     }
 
@@ -56,16 +54,16 @@ public final class JvmNotes {
         return JvmManifest.note(System.getProperty("java.version"), collector, heapBytes);
     }
 
-    private static Map<String, String> read() {
+    private static Map<SideNote, String> read() {
         final JvmCommand command = JvmCommand.current().portable();
-        final Map<String, String> notes = new LinkedHashMap<>();
-        notes.put("Jvm", jvm());
-        notes.put("JvmArgs", String.join(" ", command.options()));
+        final Map<SideNote, String> notes = new LinkedHashMap<>();
+        notes.put(Notes.JVM, jvm());
+        notes.put(Notes.JVM_ARGS, String.join(" ", command.options()));
         final Path jar = LaunchSettings.codeLocation(JvmNotes.class);
-        notes.put("Build", Files.isRegularFile(jar) ? checksum(List.of(jar)) : HostFiles.UNAVAILABLE + "not a jar");
+        notes.put(Notes.BUILD, Files.isRegularFile(jar) ? checksum(List.of(jar)) : HostFiles.UNAVAILABLE + "not a jar");
         if (!command.plugins().isEmpty()) {
             notes.put(
-                    "Plugins",
+                    Notes.PLUGINS,
                     checksum(PluginLoader.classPaths(command.plugins()).stream()
                             .flatMap(List::stream)
                             .toList()));

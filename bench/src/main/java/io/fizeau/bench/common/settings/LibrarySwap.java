@@ -1,6 +1,7 @@
 package io.fizeau.bench.common.settings;
 
-import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
     }
 
     /** Returns the fork's note with the libraries that the logged processes used, and that differ from the originals. */
-    public Map<String, String> notes(final Path directory) throws IOException {
+    public Map<Note, String> notes(final Path directory) throws IOException {
         if (libraries.isEmpty()) {
             return Map.of();
         }
@@ -75,8 +76,8 @@ public record LibrarySwap(List<Path> libraries, List<Path> originals) {
         final boolean hasRun =
                 hasClasses(crcs(List.of(named))) ? sources.contains(named.toRealPath()) : usedLibraries.length() > 0;
         return hasRun
-                ? Map.of(Variant.LIBRARIES_NOTE, usedLibraries.toString())
-                : Map.of(Variant.LIBRARIES_NOTE, usedLibraries.toString(), Variant.UNUSED_LIBRARY_NOTE, "true");
+                ? Map.of(Notes.LIBRARIES, usedLibraries.toString())
+                : Map.of(Notes.LIBRARIES, usedLibraries.toString(), Notes.UNUSED_LIBRARY, "true");
     }
 
     private static boolean hasClasses(final Map<String, Long> crcs) {

@@ -18,6 +18,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.SliceTime;
 import io.fizeau.bench.engine.SlicedFork;
 import io.fizeau.core.host.Cgroups;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RowKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,9 +67,7 @@ final class JarLauncher implements ForkLauncher {
     public ForkOutcome run(final PlannedRow row, final int index, final int round) {
         final ForkOutcome outcome = run(plan.fork(row), List.of(), List.of());
         invocationNsByScenario.merge(
-                row.scenarioLabel(),
-                Long.parseLong(outcome.notes().getOrDefault(WarmUpMonitor.INVOCATION_NS, "0")),
-                Math::max);
+                row.scenarioLabel(), Long.parseLong(outcome.notes().getOrDefault(Notes.INVOCATION_NS, "0")), Math::max);
         return outcome;
     }
 

@@ -10,9 +10,8 @@ import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.ForkProcess;
 import io.fizeau.bench.engine.ProcessTree;
-import io.fizeau.results.metric.ClockResolution;
-import io.fizeau.results.run.JarRows;
-import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,14 +112,14 @@ final class JarProcess implements ForkProcess {
                     .withNotes(fork.variant().swap().notes(directory))
                     .withNotes(
                             isUnaffected.test(ClassLoadLog.read(directory))
-                                    ? Map.of(Variant.UNCHANGED_NOTE, "true")
+                                    ? Map.of(Notes.CODE_UNCHANGED, "true")
                                     : Map.of());
         } catch (final IOException e) {
             return failure.withResult(null, "JMH's result cannot be read: " + e.getMessage());
         }
     }
 
-    private Map<String, String> notes(final RunResult result, final Properties warmUp) {
+    private Map<Note, String> notes(final RunResult result, final Properties warmUp) {
         final DeclaredBenchmark declared = fork.benchmark().declaration();
         // Only a profiler adds other results with such labels, so this does not depend on a successful inspection.
         final List<String> counters = options.getProfilers().isEmpty()
@@ -129,13 +128,13 @@ final class JarProcess implements ForkProcess {
                         .filter(label -> !declared.methods().contains(label))
                         .toList()
                 : declared.counters();
-        final Map<String, String> notes = new HashMap<>(Map.of(
-                JarRows.METHODS_NOTE, String.join(" ", declared.methods()),
-                JarRows.COUNTERS_NOTE, String.join(" ", counters),
-                ClockResolution.OPERATIONS_NOTE,
+        final Map<Note, String> notes = new HashMap<>(Map.of(
+                Notes.GROUP_METHODS, String.join(" ", declared.methods()),
+                Notes.AUX_COUNTERS, String.join(" ", counters),
+                Notes.OPERATIONS_PER_INVOCATION,
                         Integer.toString(fork.benchmark().operationsPerInvocation(options)),
-                WarmUpMonitor.INVOCATION_NS, warmUp.getProperty(WarmUpMonitor.INVOCATION_NS, ""),
-                ForkOutcome.RESIDENT_BYTES_NOTE, warmUp.getProperty(WarmUpMonitor.RESIDENT_BYTES, "")));
+                Notes.INVOCATION_NS, warmUp.getProperty(WarmUpMonitor.INVOCATION_NS, ""),
+                Notes.RESIDENT_BYTES, warmUp.getProperty(WarmUpMonitor.RESIDENT_BYTES, "")));
         notes.values().removeIf(String::isEmpty);
         return notes;
     }

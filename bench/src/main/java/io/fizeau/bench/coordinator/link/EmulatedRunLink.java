@@ -6,6 +6,8 @@ import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.random.SplitMix64;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkControlServer;
@@ -114,19 +116,19 @@ public final class EmulatedRunLink implements RunLink {
     }
 
     @Override
-    public Map<String, String> afterFork() {
+    public Map<Note, String> afterFork() {
         if (!isConfigured) {
             return Map.of();
         }
         isConfigured = false;
-        final Map<String, String> notes = new LinkedHashMap<>();
-        packetsPerSecond.ifPresent(speed -> notes.put("link.packetsPerSecond", Long.toString(speed)));
+        final Map<Note, String> notes = new LinkedHashMap<>();
+        packetsPerSecond.ifPresent(speed -> notes.put(Notes.LINK_PACKETS_PER_SECOND, Long.toString(speed)));
         try {
-            notes.putAll(link.report().notes());
+            notes.putAll(Note.decode(link.report().notes()));
         } catch (final TransportException e) {
             // Keep the measurement, and record the link failure in its notes.
-            notes.put("link", linkName);
-            notes.put("link.verdict", String.valueOf(e.getMessage()));
+            notes.put(Notes.LINK, linkName);
+            notes.put(Notes.LINK_VERDICT, String.valueOf(e.getMessage()));
         }
         link.release();
         return notes;

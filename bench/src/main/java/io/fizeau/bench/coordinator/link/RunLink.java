@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.link;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.results.run.Note;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public interface RunLink extends AutoCloseable {
     void beforeFork(PlannedRow row, int round);
 
     /** Returns the link's statistics since {@link #beforeFork}, as fork notes. */
-    Map<String, String> afterFork();
+    Map<Note, String> afterFork();
 
     /** Returns the packets since {@link #beforeFork} as a pcapng file; empty unless the run captures this row's link. */
     default Optional<byte[]> capture(final PlannedRow row) {

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.link;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.results.run.Note;
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +25,7 @@ public record UnimpairedRunLink(List<String> jvmOptions) implements RunLink {
     }
 
     @Override
-    public Map<String, String> afterFork() {
+    public Map<Note, String> afterFork() {
         return Map.of();
     }
 

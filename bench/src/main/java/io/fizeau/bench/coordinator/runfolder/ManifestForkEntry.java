@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.runfolder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.Note;
 import java.util.List;
 import java.util.Map;
 
@@ -32,5 +33,5 @@ public record ManifestForkEntry(
         String reason,
         String startedAt,
         String endedAt,
-        Map<String, String> notes,
+        Map<Note, String> notes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ForkFinding> findings) {}

@@ -10,6 +10,8 @@ import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
@@ -142,13 +144,13 @@ public final class RunRecorder implements RunWriter {
     public void add(final PlannedRow row, final int round, final int orderInRound, final ForkOutcome outcome) {
         final int index = forks.size();
         final RunResult result = outcome.result();
-        final Map<String, String> notes = new LinkedHashMap<>(outcome.notes());
+        final Map<Note, String> notes = new LinkedHashMap<>(outcome.notes());
         if (result != null) {
             final Map<String, String> jvm = clientJvms
                     .computeIfAbsent(row.variant(), variant -> new HashMap<>())
                     .computeIfAbsent(ForkJvm.identity(result.getParams()), any -> ForkJvm.describe(result.getParams()));
             // The fork of a user's jar does not describe its JVM.
-            ForkJvm.note(jvm).ifPresent(note -> notes.putIfAbsent(JvmDescription.CLIENT_NOTE, note));
+            ForkJvm.note(jvm).ifPresent(note -> notes.putIfAbsent(Notes.JVM.client(), note));
         }
         final boolean isStored = result != null && tryWrite(() -> folder.writeFork(index, result));
         if (!outcome.serverMetadata().isEmpty()) {

@@ -38,6 +38,8 @@ import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.WorkloadLabel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,7 +102,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private final WarmClients clients;
     private final ForkNotes notes = new ForkNotes();
     private final Map<PlannedRow, Path> classLogDirectories = new HashMap<>();
-    private final Map<PlannedRow, Map<String, String>> libraryNotes = new HashMap<>();
+    private final Map<PlannedRow, Map<Note, String>> libraryNotes = new HashMap<>();
     private List<String> cdsFlags = List.of(); // Set by use.
 
     /**
@@ -149,8 +151,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 () -> run(row, round, options, forkTimeout(row).multipliedBy(indexes.size())),
                 () -> indexes.forEach(folder::discardFork));
         final Optional<byte[]> capture = round == 0 ? link.capture(row) : Optional.empty();
-        final Map<String, String> captureNote = capture.map(
-                        bytes -> Map.of("pcap", folder.writeCapture(indexes.get(0), fork.name(), bytes)))
+        final Map<Note, String> captureNote = capture.map(
+                        bytes -> Map.of(Notes.PACKET_CAPTURE, folder.writeCapture(indexes.get(0), fork.name(), bytes)))
                 .orElse(Map.of());
         final Map<PlannedRow, ForkOutcome> outcomes =
                 fork.split(outcome.withNotes(captureNote), notes.takePartFindings());
@@ -297,7 +299,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         };
     }
 
-    private Map<String, String> readLibraryNotes(final PlannedRow row) {
+    private Map<Note, String> readLibraryNotes(final PlannedRow row) {
         try {
             return launch.swap().notes(classLogDirectory(row));
         } catch (final IOException e) {

@@ -5,6 +5,7 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.Notes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,9 +23,6 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * @param rows one row for each part of the fork.
  */
 record SharedFork(List<PlannedRow> rows) {
-    /** The note with the parameter's values, in the order in which they were measured. */
-    private static final String NOTE = "sharedFork";
-
     /** Returns the options of the fork, given those for its first row alone. */
     Options options(final Options ofFirstRow) {
         if (rows.size() == 1) {
@@ -71,7 +69,7 @@ record SharedFork(List<PlannedRow> rows) {
                     fork.serverMetadata(),
                     fork.startedAt().plus(partTime.multipliedBy(part)),
                     fork.startedAt().plus(partTime.multipliedBy(part + 1L)));
-            outcomes.put(rows.get(part), outcome.withNotes(Map.of(NOTE, values())));
+            outcomes.put(rows.get(part), outcome.withNotes(Map.of(Notes.SHARED_FORK, values())));
         }
         return outcomes;
     }

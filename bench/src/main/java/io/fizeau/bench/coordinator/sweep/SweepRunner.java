@@ -1,9 +1,5 @@
 package io.fizeau.bench.coordinator.sweep;
 
-import static io.fizeau.results.table.SweepTable.CONFIRMATION_NOTE;
-import static io.fizeau.results.table.SweepTable.OUTCOME_NOTE;
-import static io.fizeau.results.table.SweepTable.REASON_NOTE;
-
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
@@ -29,6 +25,8 @@ import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
@@ -218,7 +216,7 @@ public final class SweepRunner {
     }
 
     /** The notes of a fork, and its line of progress. */
-    private record StepReport(Map<String, String> notes, String text) {}
+    private record StepReport(Map<Note, String> notes, String text) {}
 
     /** The sweep state of one row: its rate search, the confirmation, and its step durations. Not thread-safe. */
     private static final class RowSweep {
@@ -363,7 +361,7 @@ public final class SweepRunner {
                     && tryExtend(ratePerSecond, durationAt(ratePerSecond))) {
                 final double extendedNs = (double) durationAt(ratePerSecond).toNanos();
                 return new StepReport(
-                        Map.of(OUTCOME_NOTE, "extended"),
+                        Map.of(Notes.SWEEP_OUTCOME, "extended"),
                         text + "; repeating for " + NumberFormats.duration(extendedNs));
             }
             search.onOutcome(ratePerSecond, evaluation.outcome());
@@ -375,7 +373,8 @@ public final class SweepRunner {
                 confirmation = Optional.of(new RateConfirmation(search, plan.precision()));
             }
             return new StepReport(
-                    Map.of(OUTCOME_NOTE, evaluation.outcome().label(), REASON_NOTE, evaluation.reason()), text);
+                    Map.of(Notes.SWEEP_OUTCOME, evaluation.outcome().label(), Notes.SWEEP_REASON, evaluation.reason()),
+                    text);
         }
 
         /** Decides a confirmation after its last fork, or after one that did not sustain the rate. */
@@ -384,7 +383,7 @@ public final class SweepRunner {
             final String text = "confirmation " + forkCount + '/' + SweepPlan.CONFIRMATION_FORKS;
             final boolean isSustained = forkEvaluation.outcome() == StepOutcome.PASS;
             if (isSustained && forkCount < SweepPlan.CONFIRMATION_FORKS) {
-                return new StepReport(Map.of(OUTCOME_NOTE, "confirming"), text);
+                return new StepReport(Map.of(Notes.SWEEP_OUTCOME, "confirming"), text);
             }
             final StepEvaluation evaluation = isSustained ? checkMergedLatency(forksAt(ratePerSecond)) : forkEvaluation;
             confirmingForkCount = 0;
@@ -392,9 +391,9 @@ public final class SweepRunner {
             recordFailure(ratePerSecond, evaluation);
             return new StepReport(
                     Map.of(
-                            OUTCOME_NOTE, evaluation.outcome().label(),
-                            REASON_NOTE, evaluation.reason(),
-                            CONFIRMATION_NOTE, Integer.toString(forkCount)),
+                            Notes.SWEEP_OUTCOME, evaluation.outcome().label(),
+                            Notes.SWEEP_REASON, evaluation.reason(),
+                            Notes.SWEEP_CONFIRMATION, Integer.toString(forkCount)),
                     text + ": " + describe(ratePerSecond, evaluation));
         }
 

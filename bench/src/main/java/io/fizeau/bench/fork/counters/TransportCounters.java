@@ -4,6 +4,8 @@ import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -178,13 +180,13 @@ public final class TransportCounters implements AutoCloseable {
      * Returns fork notes that describe the connection, or give the reason why a value is unavailable. Blocks for a few
      * milliseconds.
      */
-    public Map<String, String> notes() {
-        final Map<String, String> notes = new LinkedHashMap<>();
+    public Map<Note, String> notes() {
+        final Map<Note, String> notes = new LinkedHashMap<>();
         final CounterSet tcpCounters = KernelTcpCounters.read(files);
         switch (endpoints.protocol()) {
             case TCP -> {
                 notes.put(
-                        "protocolCounters",
+                        Notes.PROTOCOL_COUNTERS,
                         tcpCounters.isAvailable() ? KernelTcpCounters.SNMP_FILE : tcpCounters.reason());
                 final SocketTable table = SocketTable.read();
                 final Optional<TcpInfo> clientSocket = clientSocket(table);
@@ -192,30 +194,31 @@ public final class TransportCounters implements AutoCloseable {
                         ? HostFiles.UNAVAILABLE + "ss shows no connection to " + endpoints.connectAddress()
                         : table.reason();
                 notes.put(
-                        "tcpCongestion",
+                        Notes.TCP_CONGESTION,
                         clientSocket.map(TcpInfo::congestionControl).orElse(unavailableReason));
                 notes.put(
-                        "tcpCongestionServer",
+                        Notes.TCP_CONGESTION_SERVER,
                         serverSocket(table).map(TcpInfo::congestionControl).orElse(unavailableReason));
                 notes.put(
-                        "tcpMss",
+                        Notes.TCP_MSS,
                         clientSocket
                                 .map(socket -> socket.fields().getOrDefault("mss", ""))
                                 .orElse(unavailableReason));
                 notes.put(
-                        "tcpRto",
+                        Notes.TCP_RTO,
                         clientSocket
                                 .map(socket -> socket.fields().getOrDefault("rto", ""))
                                 .orElse(unavailableReason));
             }
             case AERON, UDP -> {
                 final String source = endpoints.protocol() == WireProtocol.AERON ? "driver" : "nodes";
-                notes.put("protocolCounters", sourceOrReason(readClientCounters(), "the client's " + source));
-                notes.put("protocolCountersServer", sourceOrReason(readServerCounters(), "the server's " + source));
+                notes.put(Notes.PROTOCOL_COUNTERS, sourceOrReason(readClientCounters(), "the client's " + source));
+                notes.put(
+                        Notes.PROTOCOL_COUNTERS_SERVER, sourceOrReason(readServerCounters(), "the server's " + source));
             }
             case OTHER ->
                 notes.put(
-                        "protocolCounters",
+                        Notes.PROTOCOL_COUNTERS,
                         HostFiles.UNAVAILABLE + "no counters are supported for this transport's protocol");
         }
         return notes;

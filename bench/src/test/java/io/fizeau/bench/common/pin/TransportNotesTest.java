@@ -8,6 +8,9 @@ import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadRoleKind;
+import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,11 +32,11 @@ class TransportNotesTest {
         final PinnedThreads threads = new PinnedThreads("test", CpuAffinity.allowed());
         try (Node node = transport.open(new NodeContext("test", threads, error -> {}))) {
             node.listen(transport.loopbackAddress(), (connection, buffer, offset, length) -> Delivery.CONSUMED);
-            final Map<String, String> notes = TransportNotes.of("server", transport, threads);
+            final Map<Note, String> notes = TransportNotes.of(ForkSide.SERVER, transport, threads);
 
-            assertThat(notes.get("serverDriver")).isEqualTo(mode);
-            assertThat(notes.get("serverDriverSpins")).isEqualTo(spinning);
-            assertThat(notes.getOrDefault("serverTransportThreads", "").replaceAll(" on CPU [^;]*", ""))
+            assertThat(notes.get(Notes.DRIVER.server())).isEqualTo(mode);
+            assertThat(notes.get(Notes.DRIVER_SPINS.server())).isEqualTo(spinning);
+            assertThat(notes.getOrDefault(Notes.TRANSPORT_THREADS.server(), "").replaceAll(" on CPU [^;]*", ""))
                     .isEqualTo(roles);
             assertThat(threads.nodeThreads())
                     .filteredOn(thread -> thread.role().kind() != ThreadRoleKind.HOUSEKEEPING)
@@ -44,9 +47,9 @@ class TransportNotesTest {
     @Test
     void shouldRecordAnExternalDriver() {
         assertThat(TransportNotes.of(
-                        "client",
+                        ForkSide.CLIENT,
                         Transports.installed().resolve("aeron-udp?dir=elsewhere"),
                         new PinnedThreads("test", CpuAffinity.allowed())))
-                .containsEntry("clientDriver", "external");
+                .containsEntry(Notes.DRIVER.client(), "external");
     }
 }

@@ -14,6 +14,7 @@ import io.fizeau.bench.coordinator.experiment.OptionGroup;
 import io.fizeau.bench.coordinator.experiment.ValueArity;
 import io.fizeau.bench.coordinator.hosts.NamespaceHosts;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.io.File;
@@ -246,7 +247,7 @@ class JarRunIT {
             assertThat(merged.rows())
                     .allMatch(row -> row.successfulForks().size() == 1)
                     .map(row ->
-                            row.key().simpleName() + ' ' + row.forks().get(0).note("part"))
+                            row.key().simpleName() + ' ' + row.forks().get(0).note(Notes.PART))
                     .containsExactlyInAnyOrder(
                             "Demo.once 0",
                             "Demo.once 0",

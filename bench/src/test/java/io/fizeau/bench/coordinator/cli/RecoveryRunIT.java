@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.IOException;
@@ -54,7 +56,7 @@ class RecoveryRunIT {
         assertThat(fork("quic", "gap").secondary("warmup:speedUp"))
                 .as("JMH's score counts planted losses, and differs between the patterns of a fork")
                 .isEmpty();
-        assertThat(fork("quic", "gap").note("sharedFork")).isIn("gap,tail", "tail,gap");
+        assertThat(fork("quic", "gap").note(Notes.SHARED_FORK)).isIn("gap,tail", "tail,gap");
         assertThat(fork("quic", "gap").latencies().sequence()).hasSizeGreaterThan(30);
         assertThat(fork("quic", "tail").latencies().sequence()).hasSizeBetween(3, 10);
     }
@@ -112,7 +114,7 @@ class RecoveryRunIT {
         List<String> dropped = tshark(capture, "frame.comment == \"dropped: planted\"");
 
         assertThat(dropped)
-                .hasSize(Integer.parseInt(fork("tcp-nio", "gap").note("link.toServer.lostByDropList")))
+                .hasSize(Integer.parseInt(fork("tcp-nio", "gap").note(new Note("link.toServer.lostByDropList"))))
                 .isNotEmpty();
         assertThat(tshark(capture, "tcp.analysis.retransmission || tcp.analysis.out_of_order"))
                 .containsAll(dropped);

@@ -9,6 +9,7 @@ import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
@@ -165,7 +166,7 @@ class BenchmarksMainIT {
         Run run = RunReader.read(directory.resolve("jmh-result.json"));
         assertThat(Validity.of(run, run.rows().get(0)).isValid()).isFalse();
         assertThat(run.rows().get(0).forks())
-                .allMatch(fork -> !fork.note("clientWaits").isEmpty());
+                .allMatch(fork -> !fork.note(Notes.WAITS.client()).isEmpty());
     }
 
     @Test

@@ -11,6 +11,8 @@ import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestHost;
 import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
@@ -199,8 +201,8 @@ class RunRecorderTest {
                 "javaVersion", "17", "arguments", firstOptions, "collector", firstOptions, "flag.A", firstOptions);
         for (int i = 0; i < rows.size(); i++) {
             List<String> options = optionsByRow.get(i);
-            Map<String, String> notes =
-                    Map.of("serverJvm", "17 G1 heap 64m", "serverJvmArgs", String.join(" ", options));
+            Map<Note, String> notes =
+                    Map.of(Notes.JVM.server(), "17 G1 heap 64m", Notes.JVM_ARGS.server(), String.join(" ", options));
             recorder.add(
                     rows.get(i),
                     0,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.core.registry.PluginLoader;
-import io.fizeau.results.run.Variant;
+import io.fizeau.results.run.Notes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ class ForkLaunchTest {
 
         assertThat(new LibrarySwap(List.of(json, identical, directory.resolve("unused.jar")), List.of(build))
                         .notes(directory))
-                .containsOnly(Map.entry(Variant.LIBRARIES_NOTE, "json-1.jar"));
+                .containsOnly(Map.entry(Notes.LIBRARIES, "json-1.jar"));
     }
 
     @ParameterizedTest

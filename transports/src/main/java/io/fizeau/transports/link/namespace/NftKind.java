@@ -171,7 +171,7 @@ public final class NftKind implements LinkKind {
                             "schedulePackets",
                             NftRules.periodPackets(impairment.toServer()) + " to server, "
                                     + NftRules.periodPackets(impairment.toClient()) + " to client, then repeats",
-                            "receiverOverruns",
+                            LinkReport.RECEIVER_OVERRUNS,
                             Long.toString(ProcNet.snmpCounter("Udp", "RcvbufErrors") - baselineOverruns)));
         }
 

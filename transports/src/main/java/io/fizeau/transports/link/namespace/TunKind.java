@@ -225,7 +225,7 @@ public final class TunKind implements LinkKind {
                                 Long.toString(sum(interNodeCounts, PathCounts::lost)),
                                 "otherPackets",
                                 Long.toString(currentCounters.foreign - startCounters.foreign),
-                                "receiverOverruns",
+                                LinkReport.RECEIVER_OVERRUNS,
                                 Long.toString(currentCounters.overruns - startCounters.overruns))));
             });
         }

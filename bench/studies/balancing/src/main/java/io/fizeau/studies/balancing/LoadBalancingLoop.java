@@ -23,6 +23,7 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
+import io.fizeau.results.run.Note;
 import io.fizeau.transports.link.LinkClient;
 import java.time.Duration;
 import java.util.Map;
@@ -286,7 +287,7 @@ final class LoadBalancingLoop implements AutoCloseable {
     }
 
     /** Returns the metadata of the servers' JVM and transport. Blocks if they run on another host. */
-    Map<String, String> serverNotes() {
+    Map<Note, String> serverNotes() {
         return servers.notes();
     }
 

@@ -7,6 +7,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.results.run.Note;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.LinkClient;
@@ -114,10 +115,10 @@ public final class RemoteServerPool implements ServerPool {
     }
 
     @Override
-    public Map<String, String> notes() {
+    public Map<Note, String> notes() {
         final HostProcess firstHost = processes.get(0);
         firstHost.send(NOTES);
-        return JsonLine.parse(readResponse(firstHost.output(), NOTES));
+        return Note.decode(JsonLine.parse(readResponse(firstHost.output(), NOTES)));
     }
 
     @Override
@@ -154,7 +155,7 @@ public final class RemoteServerPool implements ServerPool {
                 if (line.startsWith(KILL)) {
                     servers.kill(Integer.parseInt(line.substring(KILL.length())));
                 } else if (line.equals(NOTES)) {
-                    out.println(NOTES + JsonLine.format(servers.notes()));
+                    out.println(NOTES + JsonLine.format(Note.encode(servers.notes())));
                 } else if (line.equals(SCHEDULE_LAG)) {
                     out.println(SCHEDULE_LAG + servers.scheduleLagNs());
                 }

@@ -1,6 +1,7 @@
 package io.fizeau.studies.balancing;
 
 import io.fizeau.core.address.Address;
+import io.fizeau.results.run.Note;
 import java.util.Map;
 
 /** A pool of simulated servers, on a thread of this process or on other hosts. */
@@ -15,7 +16,7 @@ interface ServerPool extends AutoCloseable {
      * Returns the metadata of the servers' JVM and transport. With several hosts, returns the metadata of the first
      * host.
      */
-    Map<String, String> notes();
+    Map<Note, String> notes();
 
     /** Kills a server and discards its requests. It still accepts new connections. */
     void kill(int server);

@@ -13,6 +13,9 @@ import io.fizeau.core.transport.Listener;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.OwnerThread;
+import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +32,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 final class SimulatedServers implements ServerPool {
 
-    private final Map<String, String> notes = JvmNotes.of("server");
+    private final Map<Note, String> notes = JvmNotes.of(ForkSide.SERVER);
     private final Node node;
     private final List<Listener> listeners = new ArrayList<>();
     private final List<SimulatedServer> servers = new ArrayList<>();
@@ -54,7 +57,7 @@ final class SimulatedServers implements ServerPool {
             final int messageBytes,
             final NodeContext context,
             final ThreadFactory threadFactory) {
-        notes.put("serverTransport", transport.spec().text());
+        notes.put(Notes.SERVER_TRANSPORT, transport.spec().text());
         this.channels = new ServerChannels(slowdowns.size(), messageBytes);
         this.thread = new OwnerThread(threadFactory);
         try {
@@ -78,7 +81,7 @@ final class SimulatedServers implements ServerPool {
     }
 
     @Override
-    public Map<String, String> notes() {
+    public Map<Note, String> notes() {
         return Collections.unmodifiableMap(notes);
     }
 

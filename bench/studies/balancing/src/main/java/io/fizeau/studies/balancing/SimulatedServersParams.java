@@ -15,6 +15,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
                 error -> System.err.println(TransportException.messageOf(error)));
         final ForkReport report = new ForkReport();
         report.putAll(loop.serverNotes());
-        report.put("clientWaits", loop.idleMode().name().toLowerCase(Locale.ROOT));
+        report.put(Notes.WAITS.client(), loop.idleMode().name().toLowerCase(Locale.ROOT));
         report.write();
         loop.setFindingListener(report::add);
         placement.client().ifPresent(cpu -> CpuAffinity.set(CpuSet.of(cpu)));

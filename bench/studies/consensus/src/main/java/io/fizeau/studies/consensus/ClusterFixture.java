@@ -14,6 +14,8 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.WireProtocol;
+import io.fizeau.results.run.Note;
+import io.fizeau.results.run.Notes;
 import io.fizeau.transports.link.LinkClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +39,9 @@ import org.agrona.CloseHelper;
  * processes and deletes their logs. Confined to the benchmark thread, except for {@link #nodes()} and {@link #link()}.
  */
 public final class ClusterFixture implements AutoCloseable {
+    /** The addresses at which the client reaches the nodes, separated by spaces. */
+    private static final Note NODE_ADDRESSES = new Note("nodeAddresses");
+
     /** The time limit for a start, an election or a catch-up. */
     private static final Duration MIN_SETTLE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -263,25 +268,24 @@ public final class ClusterFixture implements AutoCloseable {
     }
 
     private void recordNotes(final List<NodeSupervisor.NodeOffer> offers) {
-        report.put("clientWaits", setup.idleName());
-        report.put("serverWaits", setup.idleName());
-        report.put("clientSettings", cluster.transport().effectiveSpec().text());
+        report.put(Notes.WAITS.client(), setup.idleName());
+        report.put(Notes.WAITS.server(), setup.idleName());
+        report.put(Notes.SETTINGS.client(), cluster.transport().effectiveSpec().text());
         final String fallback = cluster.transport().effectiveSettings().fallback();
         if (!fallback.isEmpty()) {
-            report.put("clientFallback", fallback);
+            report.put(Notes.FALLBACK.client(), fallback);
         }
         report.put(
-                "nodeAddresses",
-                String.join(" ", placement.addressesFromClient().subList(0, nodes.size())));
-        report.put("serverTransport", cluster.transport().spec().text());
+                NODE_ADDRESSES, String.join(" ", placement.addressesFromClient().subList(0, nodes.size())));
+        report.put(Notes.SERVER_TRANSPORT, cluster.transport().spec().text());
         report.put(
-                "serverJvmArgs",
+                Notes.JVM_ARGS.server(),
                 offers.stream()
                         .map(NodeSupervisor.NodeOffer::jvmArgs)
                         .distinct()
                         .collect(Collectors.joining(", ")));
         report.put(
-                "serverJvm",
+                Notes.JVM.server(),
                 offers.stream().map(NodeSupervisor.NodeOffer::jvm).distinct().collect(Collectors.joining(", ")));
         report.write();
     }

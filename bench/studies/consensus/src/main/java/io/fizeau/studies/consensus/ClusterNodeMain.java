@@ -9,6 +9,8 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.results.file.ScratchDirectory;
+import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.Notes;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
@@ -123,7 +125,7 @@ public final class ClusterNodeMain {
                 + ' '
                 + JvmNotes.jvm()
                 + '\t'
-                + JvmNotes.of("").get("JvmArgs"));
+                + JvmNotes.of(ForkSide.SERVER).get(Notes.JVM_ARGS.server()));
         ports.join();
     }
 
