@@ -79,15 +79,13 @@ public final class ServerProcess implements BenchmarkServer {
     /**
      * Requests a server on the server's host from the coordinator.
      *
-     * @param cpu the serving thread's CPU on that host: a number, {@code auto} or {@code none}.
      * @return the server, which the caller closes.
      * @throws TransportException if it does not start.
      */
     public static ServerProcess startRemote(
-            final LinkClient linkClient, final String spec, final String cpu, final ServerSettings settings) {
-        final List<String> parameters = List.of(settings.idleMode().name(), settings.serviceTime(), cpu);
+            final LinkClient linkClient, final String spec, final ServerSettings settings) {
         return new ServerProcess(
-                        linkClient.start(new LaunchRequest(ServerLaunchRole.NAME, 1, spec, parameters)),
+                        linkClient.start(new LaunchRequest(ServerLaunchRole.NAME, 1, spec, settings.arguments())),
                         Optional.of(linkClient))
                 .awaitStart();
     }

@@ -1,60 +1,103 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuRequest;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.CpuTopology;
-import io.fizeau.bench.common.pin.DriverCpus;
+import io.fizeau.bench.common.pin.ProcessCpus;
+import io.fizeau.bench.common.usage.WaitModel;
+import io.fizeau.bench.protocol.ServiceTime;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.SendMode;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The threading configuration and service time of a server.
+ * What a fork requests of a server. The server resolves it with the CPUs of its own host. {@link #arguments()} is the
+ * only encoding, for a server on this host and on another. Immutable.
  *
- * @param cpu the CPU of the serving thread; empty if unpinned.
- * @param allowedCpus the affinity of all other threads, which replaces the inherited affinity.
+ * @param serverCpu the server's {@link CpuRequest}.
+ * @param clientCpu the {@link CpuRequest} of a client on the same host, whose CPUs the server avoids.
+ * @param sharedCpus the CPUs that the server shares with such a client, which replace its inherited affinity; empty
+ *     if it has a host of its own.
  * @param idleMode the idle mode of the polling thread while a client is connected and for one second afterwards.
- * @param serviceTime the processing time per message, in the syntax of {@link io.fizeau.bench.protocol.ServiceTime}.
- * @param spareCpus the CPUs for further worker threads and for the transport's driver threads, best first.
- * @param workerCpuCount the number of CPUs that the worker threads of a multi-threaded server share, at least 1.
+ * @param serviceTime the processing time per message, in the syntax of {@link ServiceTime}.
  */
 public record ServerSettings(
-        OptionalInt cpu,
-        CpuSet allowedCpus,
-        IdleMode idleMode,
-        String serviceTime,
-        List<Integer> spareCpus,
-        int workerCpuCount) {
-    private static final String NO_SERVICE_TIME = "none";
+        String serverCpu, String clientCpu, Optional<CpuSet> sharedCpus, IdleMode idleMode, String serviceTime) {
+    /** The service time of a server that responds immediately. */
+    public static final String NO_SERVICE_TIME = "none";
 
-    /** The number of spinning threads: one each for client and server. With fewer CPUs, they cannot both spin. */
-    private static final int SPINNING_THREADS = 2;
+    private static final String SHARED_CPUS = "sharedCpus";
+    private static final String IDLE_MODE = "idleMode";
+    private static final String SERVICE_TIME = "serviceTime";
 
-    /** Creates settings that leave driver threads unpinned. */
-    public ServerSettings(
-            final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idleMode, final String serviceTime) {
-        this(cpu, allowedCpus, idleMode, serviceTime, List.of(), 1);
+    /** Throws a {@link TransportException} if a value is malformed. The coordinator relies on that. */
+    public ServerSettings {
+        CpuRequest.parse(CpuRequest.SERVER, serverCpu);
+        CpuRequest.parse(CpuRequest.CLIENT, clientCpu);
+        ServiceTime.parse(serviceTime);
     }
 
-    /** Creates settings with no service time. */
-    public ServerSettings(final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idleMode) {
-        this(cpu, allowedCpus, idleMode, NO_SERVICE_TIME);
+    /** Returns the settings of a server that has a host of its own. */
+    public static ServerSettings onOwnHost(final String serverCpu, final IdleMode idleMode, final String serviceTime) {
+        return new ServerSettings(serverCpu, CpuPlacement.NONE, Optional.empty(), idleMode, serviceTime);
+    }
+
+    /** Returns the settings of a server that is not measured: it yields, and is not pinned. */
+    public static ServerSettings unpinned() {
+        return onOwnHost(CpuPlacement.NONE, IdleMode.YIELD, NO_SERVICE_TIME);
+    }
+
+    /** Encodes each setting as {@code name=value}. */
+    public List<String> arguments() {
+        return List.of(
+                CpuRequest.SERVER + '=' + serverCpu,
+                CpuRequest.CLIENT + '=' + clientCpu,
+                SHARED_CPUS + '=' + sharedCpus.map(CpuRequest::text).orElse(CpuPlacement.NONE),
+                IDLE_MODE + '=' + idleMode,
+                SERVICE_TIME + '=' + serviceTime);
     }
 
     /**
-     * Returns the settings of a measured server, on this host or another.
+     * Decodes the result of {@link #arguments()}, in any order. The input may be untrusted.
      *
-     * @param idleMode the idle mode if client and server have a CPU each; otherwise the server yields.
+     * @throws TransportException if a setting is missing, repeated, unknown or malformed.
      */
-    public static ServerSettings forMeasurement(
-            final OptionalInt cpu, final CpuSet allowedCpus, final IdleMode idleMode) {
-        return new ServerSettings(
-                cpu,
-                allowedCpus,
-                CpuTopology.ofThisHost().cpuCount(allowedCpus) >= SPINNING_THREADS ? idleMode : IdleMode.YIELD);
+    public static ServerSettings parse(final List<String> arguments) {
+        final List<Integer> sharedCpus =
+                CpuRequest.parse(SHARED_CPUS, value(arguments, SHARED_CPUS)).cpus();
+        final String idleMode = value(arguments, IDLE_MODE);
+        final ServerSettings settings = new ServerSettings(
+                value(arguments, CpuRequest.SERVER),
+                value(arguments, CpuRequest.CLIENT),
+                sharedCpus.isEmpty() ? Optional.empty() : Optional.of(CpuSet.of().with(sharedCpus)),
+                Stream.of(IdleMode.values())
+                        .filter(mode -> mode.name().equals(idleMode))
+                        .findFirst()
+                        .orElseThrow(() -> malformed(arguments)),
+                value(arguments, SERVICE_TIME));
+        if (arguments.size() != settings.arguments().size()) {
+            throw malformed(arguments);
+        }
+        return settings;
+    }
+
+    private static String value(final List<String> arguments, final String name) {
+        return arguments.stream()
+                .filter(argument -> argument.startsWith(name + '='))
+                .findFirst()
+                .orElseThrow(() -> malformed(arguments))
+                .substring(name.length() + 1);
+    }
+
+    private static TransportException malformed(final List<String> arguments) {
+        return TransportException.badRequest(
+                "the server's settings " + arguments + " must have the form " + unpinned().arguments());
     }
 
     /**
@@ -68,32 +111,33 @@ public record ServerSettings(
                 : IdleMode.SPIN;
     }
 
-    /** Returns a copy with the given service time, in the syntax of {@link io.fizeau.bench.protocol.ServiceTime}. */
-    public ServerSettings withServiceTime(final String newServiceTime) {
-        return new ServerSettings(cpu, allowedCpus, idleMode, newServiceTime, spareCpus, workerCpuCount);
+    /**
+     * Returns the server's CPUs on this host. By default, a user's program is not pinned, because its threads are unknown.
+     *
+     * @throws TransportException if this host does not have them.
+     */
+    public ProcessCpus cpus(final ConfiguredTransport transport) {
+        final CpuSet allowedCpus = sharedCpus.orElseGet(CpuAffinity::allowed);
+        final boolean isProgram = transport.isClientOnly();
+        final String cpu = isProgram && serverCpu.equals(CpuPlacement.AUTO) ? CpuPlacement.NONE : serverCpu;
+        return CpuPlacement.choose(clientCpu, cpu, allowedCpus).ofServer(allowedCpus, isProgram);
     }
 
-    /** Returns a copy with the server's spare CPUs and worker CPU count of a placement. */
-    public ServerSettings withSpareCpus(final CpuPlacement placement) {
-        return withSpareCpus(placement.serverSpareCpus(allowedCpus), placement.serverCpuCount());
+    /** Returns the CPUs that the server may use on a host of its own, including the isolated ones that it names. */
+    CpuSet ownCpus() {
+        return CpuAffinity.allowed().with(CpuRequest.parse(CpuRequest.SERVER, serverCpu).cpus());
     }
 
-    ServerSettings withSpareCpus(final List<Integer> cpus, final int newWorkerCpuCount) {
-        return new ServerSettings(cpu, allowedCpus, idleMode, serviceTime, List.copyOf(cpus), newWorkerCpuCount);
+    /** Returns the idle mode on this host. On a shared one, the fork has decided for both sides. */
+    IdleMode effectiveIdleMode(final WaitModel waitModel) {
+        return sharedCpus.isPresent()
+                ? idleMode
+                : idleModeOn(CpuTopology.ofThisHost().cpuCount(ownCpus()), waitModel);
     }
 
-    /** Returns the CPU affinity of the worker threads of a multi-threaded server. */
-    public CpuSet workerCpus() {
-        return cpu.isEmpty()
-                ? allowedCpus
-                : CpuSet.of(IntStream.concat(
-                                cpu.stream(),
-                                spareCpus.stream().limit(workerCpuCount - 1L).mapToInt(Integer::intValue))
-                        .toArray());
-    }
-
-    /** Returns the spare CPUs that the worker threads leave to driver threads. */
-    DriverCpus driverCpus() {
-        return new DriverCpus(spareCpus.stream().skip(workerCpuCount - 1L).toList(), allowedCpus);
+    /** A server spins only if that leaves a CPU to the kernel, and another to a library's threads. */
+    IdleMode idleModeOn(final int cpuCount, final WaitModel waitModel) {
+        final int neededCpuCount = waitModel == WaitModel.LIBRARY_QUEUE ? 3 : 2;
+        return cpuCount >= neededCpuCount ? idleMode : IdleMode.YIELD;
     }
 }

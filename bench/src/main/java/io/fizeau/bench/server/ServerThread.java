@@ -3,6 +3,7 @@ package io.fizeau.bench.server;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.common.pin.ProcessCpus;
 import io.fizeau.bench.common.pin.TransportNotes;
 import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.bench.common.stall.StallDetector;
@@ -72,6 +73,8 @@ public final class ServerThread implements BenchmarkServer {
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final ServerSettings settings;
+    private final ProcessCpus cpus;
+    private final IdleMode idleMode;
     private final int messagesPerNodePoll;
     private final PinnedThreads threads;
     private final boolean isBlocking;
@@ -116,13 +119,14 @@ public final class ServerThread implements BenchmarkServer {
         this.transport = transport;
         this.waitModel = WaitModel.ofServer(transport);
         final boolean usesInternalThreads = !waitModel.isCallerDriven();
-        final CpuSet servingCpus = CpuSet.of(settings.cpu(), settings.allowedCpus());
+        this.cpus = settings.cpus(transport);
+        this.idleMode = settings.effectiveIdleMode(waitModel);
+        final CpuSet servingCpus = CpuSet.of(cpus.cpu(), cpus.allowedCpus());
         this.settings = settings;
         this.errorHandler = errorHandler;
         this.fatalErrorHandler = fatalErrorHandler;
         this.transportIdleMode = transport.settings().get(CommonOptions.IDLE);
-        this.threads = new PinnedThreads(
-                "server", usesInternalThreads ? settings.workerCpus() : settings.allowedCpus(), settings.driverCpus());
+        this.threads = cpus.newThreads("server", usesInternalThreads);
         this.costs = new ServerCosts(waitModel, threads);
         this.isBlocking = waitModel.blocks();
         this.supportsConcurrentSend = transport.guarantees().ioModel().allowsConcurrentSend();
@@ -140,7 +144,7 @@ public final class ServerThread implements BenchmarkServer {
         this.poller = new OwnerThread(
                 task -> threads.newThread(task, servingCpus, transport.transport()::newEventLoopThread));
         final ConnectionHandler handler =
-                isPolledPerConnection ? withThreadPerConnection(echoHandler, settings.workerCpus()) : echoHandler;
+                isPolledPerConnection ? withThreadPerConnection(echoHandler) : echoHandler;
         this.process = transport.startProcess(
                 bindAddress,
                 new NodeContext("server", threads, this::onProcessExit),
@@ -218,9 +222,9 @@ public final class ServerThread implements BenchmarkServer {
     public Map<Note, String> notes() {
         final Map<Note, String> notes = JvmNotes.of(ForkSide.SERVER);
         notes.put(Notes.SERVER_TRANSPORT, transport.spec().text());
-        notes.put(Notes.CPU.server(), CpuPlacement.text(settings.cpu(), threads.pinningError()));
-        if (settings.workerCpuCount() > 1 && (!waitModel.isCallerDriven() || isPolledPerConnection)) {
-            notes.put(Notes.SERVER_WORKER_CPUS, settings.workerCpus().toString());
+        notes.put(Notes.CPU.server(), CpuPlacement.text(cpus.cpu(), threads.pinningError()));
+        if (cpus.cpu().isPresent() && cpus.workerCpus().size() > 1 && (!waitModel.isCallerDriven() || isPolledPerConnection)) {
+            notes.put(Notes.SERVER_WORKER_CPUS, cpus.workerCpus().toString());
         }
         notes.put(Notes.THREADING.server(), listener.threadingMode().name().toLowerCase(Locale.ROOT));
         notes.put(Notes.WAITS.server(), waitStrategyName());
@@ -275,7 +279,7 @@ public final class ServerThread implements BenchmarkServer {
     private String waitStrategyName() {
         return transport.isClientOnly()
                 ? "unknown"
-                : waitModel.label(waitModel.isCallerDriven() ? settings.idleMode() : transportIdleMode);
+                : waitModel.label(waitModel.isCallerDriven() ? idleMode : transportIdleMode);
     }
 
     private void onError(final Throwable error) {
@@ -306,7 +310,7 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     private void serve() {
-        final IdleStrategy idleStrategy = settings.idleMode().newStrategy();
+        final IdleStrategy idleStrategy = idleMode.newStrategy();
         // A server without clients sleeps to free its CPU. The idle timeout keeps it awake between frequent short
         // connections.
         final IdleStrategy sleepStrategy = IdleMode.SLEEP.newStrategy();
@@ -315,7 +319,7 @@ public final class ServerThread implements BenchmarkServer {
         final IntSupplier fanOutPoll = this::pollOrFlush;
         final IdleDetector idleDetector = new IdleDetector(System::nanoTime);
         final PollCounter counter = costs.newPollCounter();
-        final boolean isSpinning = settings.idleMode() == IdleMode.SPIN && !isBlocking && !isPolledPerConnection;
+        final boolean isSpinning = idleMode == IdleMode.SPIN && !isBlocking && !isPolledPerConnection;
         try (StallDetector detector = isSpinning ? StallDetector.open() : StallDetector.DISABLED) {
             stallDetector = detector;
             echoHandler.setStallDetector(detector);
@@ -398,7 +402,7 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     /** Wraps the handler so that it starts a polling thread for each connection. */
-    private ConnectionHandler withThreadPerConnection(final EchoHandler delegate, final CpuSet cpus) {
+    private ConnectionHandler withThreadPerConnection(final EchoHandler delegate) {
         return new ConnectionHandler() {
             @Override
             public Delivery onMessage(
@@ -409,7 +413,7 @@ public final class ServerThread implements BenchmarkServer {
             @Override
             public void onOpen(final Connection connection) {
                 delegate.onOpen(connection);
-                threads.newThread(() -> pollUntilClosed(connection), cpus).start();
+                threads.newThread(() -> pollUntilClosed(connection), cpus.workerCpus()).start();
             }
 
             @Override
@@ -421,7 +425,7 @@ public final class ServerThread implements BenchmarkServer {
 
     private void pollUntilClosed(final Connection connection) {
         final IdleStrategy idleStrategy =
-                isBlocking ? NoOpIdleStrategy.INSTANCE : settings.idleMode().newStrategy();
+                isBlocking ? NoOpIdleStrategy.INSTANCE : idleMode.newStrategy();
         final PollCounter counter = costs.newPollCounter();
         while (isRunning && connection.state() != ConnectionState.CLOSED) {
             final int workCount = connection.poll(POLL_LIMIT);

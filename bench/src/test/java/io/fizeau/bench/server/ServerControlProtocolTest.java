@@ -3,15 +3,12 @@ package io.fizeau.bench.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.IdleMode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class ServerControlProtocolTest {
@@ -21,7 +18,7 @@ class ServerControlProtocolTest {
         try (ServerThread server = ServerThread.start(
                 Transports.installed().resolve("tcp-nio"),
                 HostPort.loopback(),
-                new ServerSettings(OptionalInt.empty(), CpuAffinity.allowed(), IdleMode.YIELD))) {
+                ServerSettings.unpinned())) {
             ServerControlProtocol.serve(
                     server,
                     new ByteArrayInputStream("\npauses\n\n\nnotes\n".getBytes(UTF_8)),

@@ -2,7 +2,6 @@ package io.fizeau.bench.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.ControlChannel;
 import io.fizeau.bench.fork.load.DeliveryThread;
@@ -24,7 +23,6 @@ import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.SendStatus;
 import java.time.Duration;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -117,7 +115,7 @@ final class ServerDrainIT {
         return ServerThread.start(
                 transport,
                 transport.loopbackAddress(),
-                new ServerSettings(OptionalInt.empty(), CpuSet.of(0), IdleMode.YIELD));
+                ServerSettings.unpinned());
     }
 
     private static void send(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.host.JvmPauses;
-import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
@@ -14,7 +13,6 @@ import io.fizeau.bench.fork.load.ClosedLoop;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.run.Notes;
 import java.io.BufferedReader;
@@ -24,7 +22,6 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ServerProcessIT {
     private static final ServerSettings UNPINNED =
-            new ServerSettings(OptionalInt.empty(), CpuAffinity.allowed(), IdleMode.YIELD);
+            ServerSettings.unpinned();
 
     @Test
     void shouldReportAddressAndStatistics() {

@@ -2,12 +2,10 @@ package io.fizeau.bench.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.CloseReason;
@@ -25,7 +23,6 @@ import io.fizeau.core.transport.Transport;
 import io.fizeau.core.transport.WireProtocol;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -45,7 +42,7 @@ class ServerThreadTest {
         try (ServerThread server = ServerThread.start(
                 Transports.of(List.of(stub), List.of()).resolve("closing"),
                 HostPort.loopback(),
-                new ServerSettings(OptionalInt.empty(), CpuSet.of(0), IdleMode.YIELD))) {
+                ServerSettings.unpinned())) {
             assertThat(stub.polledAfterClose.await(30, TimeUnit.SECONDS)).isTrue();
             assertThat(stub.connectionPolls).isEqualTo(POLLS_BEFORE_CLOSE);
             assertThat(stub.connectionPollsBeforeBegin)

@@ -5,6 +5,7 @@ import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
@@ -58,6 +59,14 @@ public final class CpuAffinity {
             return "native calls are unavailable: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         }
+    }
+
+    /** Returns whether a thread can be pinned to a CPU. Blocks briefly, and leaves the caller's affinity unchanged. */
+    static boolean isAvailable(final int cpu) {
+        return CompletableFuture.supplyAsync(
+                        () -> set(CpuSet.of(cpu)).isEmpty(),
+                        task -> PinnedThreads.newDaemon("cpu-check", task).start())
+                .join();
     }
 
     private static CpuSet availableProcessors() {

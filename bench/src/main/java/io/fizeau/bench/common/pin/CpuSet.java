@@ -1,8 +1,10 @@
 package io.fizeau.bench.common.pin;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.OptionalInt;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** A sorted set of CPU numbers. Immutable and thread-safe. */
 public final class CpuSet {
@@ -44,6 +46,12 @@ public final class CpuSet {
             }
         }
         return new CpuSet(parsed.stream().mapToInt(Integer::intValue).toArray());
+    }
+
+    /** Returns the set of these and the given CPUs. */
+    public CpuSet with(final Collection<Integer> others) {
+        return of(IntStream.concat(Arrays.stream(cpus), others.stream().mapToInt(Integer::intValue))
+                .toArray());
     }
 
     /** Returns the number of CPUs. */

@@ -18,6 +18,7 @@ public final class DriverCpus {
     private final List<Integer> exclusiveCpus;
     private final CpuSet housekeepingCpus;
     private final CpuSet allowedCpus;
+    private final boolean includesWorkers;
     private final Set<CpuSet> assignedCpus = ConcurrentHashMap.newKeySet();
 
     /**
@@ -27,11 +28,21 @@ public final class DriverCpus {
      * @param allowedCpus the affinity of threads for which no spare CPU is left.
      */
     public DriverCpus(final List<Integer> spareCpus, final CpuSet allowedCpus) {
+        this(spareCpus, allowedCpus, false);
+    }
+
+    /** Creates a pool that may also give each worker thread a CPU. */
+    DriverCpus(final List<Integer> spareCpus, final CpuSet allowedCpus, final boolean includesWorkers) {
         final List<Integer> cpus = new ArrayList<>(spareCpus);
+        this.includesWorkers = includesWorkers;
         this.housekeepingCpus =
                 cpus.size() > DRIVER_THREAD_COUNT ? CpuSet.of(cpus.remove(DRIVER_THREAD_COUNT)) : allowedCpus;
         this.exclusiveCpus = List.copyOf(cpus);
         this.allowedCpus = allowedCpus;
+    }
+
+    boolean serves(final ThreadRole role) {
+        return includesWorkers || role.kind() != ThreadRoleKind.WORKER;
     }
 
     CpuSet acquire(final ThreadRole role) {

@@ -2,7 +2,6 @@ package io.fizeau.bench.common.pin;
 
 import com.sun.management.ThreadMXBean;
 import io.fizeau.core.transport.ThreadRole;
-import io.fizeau.core.transport.ThreadRoleKind;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -61,7 +60,7 @@ public final class PinnedThreads implements ThreadFactory {
     @Override
     public Thread newThread(final Runnable task) {
         final ThreadRole role = ThreadRole.of(task);
-        final CpuSet affinity = role.kind() == ThreadRoleKind.WORKER ? cpus : driverCpus.acquire(role);
+        final CpuSet affinity = driverCpus.serves(role) ? driverCpus.acquire(role) : cpus;
         final Thread thread = newThread(task, affinity, pinnedTask -> new Thread(group, pinnedTask));
         nodeThreads.put(thread, new NodeThread(role, affinity));
         return thread;

@@ -1,8 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
-import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.experiment.OptionValues;
@@ -21,6 +19,7 @@ import io.fizeau.results.cli.ExitStatus;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -72,8 +71,8 @@ final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--cpu",
             defaultValue = CpuPlacement.AUTO,
-            paramLabel = "N",
-            description = "the CPU of the server thread: auto, none or a number; default: ${DEFAULT-VALUE}")
+            paramLabel = "CPUS",
+            description = "the CPUs of the server: auto, none, or a list such as 4-7; default: ${DEFAULT-VALUE}")
     private String cpu = CpuPlacement.AUTO;
 
     @Option(
@@ -107,11 +106,12 @@ final class ServeCommand implements Callable<Integer> {
         if (manifestFile != null) {
             RemoteManifest.write(manifestFile, spec, BuildInfo.read(home));
         }
-        final CpuSet allowedCpus = CpuAffinity.allowed();
-        final CpuPlacement placement = CpuPlacement.choose(
-                CpuPlacement.NONE,
-                transport.isClientOnly() && cpu.equals(CpuPlacement.AUTO) ? CpuPlacement.NONE : cpu,
-                allowedCpus);
+        CpuPlacement.check(CpuPlacement.NONE, cpu);
+        final ServerSettings settings = ServerSettings.onOwnHost(
+                cpu,
+                ServerSettings.preferredIdleMode(transport, transport.settings().get(CommonOptions.SENDS)),
+                ServerSettings.NO_SERVICE_TIME);
+        final OptionalInt servingCpu = settings.cpus(transport).cpu();
         final CountDownLatch stopRequested = new CountDownLatch(1);
         final CountDownLatch closed = new CountDownLatch(1);
         final AtomicReference<@Nullable String> failure = new AtomicReference<>();
@@ -120,12 +120,7 @@ final class ServeCommand implements Callable<Integer> {
         try (ServerThread server = new ServerThread(
                 transport,
                 address,
-                ServerSettings.forMeasurement(
-                                placement.server(),
-                                allowedCpus,
-                                ServerSettings.preferredIdleMode(
-                                        transport, transport.settings().get(CommonOptions.SENDS)))
-                        .withSpareCpus(placement),
+                settings,
                 errors,
                 reason -> {
                     failure.compareAndSet(null, reason);
@@ -140,9 +135,7 @@ final class ServeCommand implements Callable<Integer> {
                             },
                             "fizeau-stop"));
             out.println("Serving " + spec + " at " + server.address().text()
-                    + (placement.server().isPresent()
-                            ? " on CPU " + placement.server().getAsInt()
-                            : "")
+                    + (servingCpu.isPresent() ? " on CPU " + servingCpu.getAsInt() : "")
                     + ", stop with Ctrl-C.");
             out.println(
                     transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES)

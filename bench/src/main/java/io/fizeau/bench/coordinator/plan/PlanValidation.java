@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.plan;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
 
+import io.fizeau.bench.common.pin.CpuRequest;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
@@ -291,9 +292,14 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
     /** Lets a row's suite check its parameters. */
     void checkParams(final PlannedRow row, final Transports registry) {
         final Map<String, String> params = new HashMap<>(row.params());
-        if (request.isRemote()) {
-            // The client's host checks the CPUs.
-            params.keySet().removeAll(Set.of("clientCpu", "serverCpu"));
+        for (final String name : List.of(CpuRequest.CLIENT, CpuRequest.SERVER)) {
+            final boolean isOnOtherHost = name.equals(CpuRequest.SERVER) ? request.usesHosts() : request.isRemote();
+            final String value = params.get(name);
+            if (isOnOtherHost && value != null) {
+                // That host checks whether it has the CPUs.
+                ExperimentException.check(ExperimentYaml.JMH, () -> CpuRequest.parse(name, value));
+                params.remove(name);
+            }
         }
         ExperimentException.check(
                 ExperimentYaml.JMH,

@@ -4,16 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.server.RemoteCommand;
+import io.fizeau.bench.server.ServerSettings;
 import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.core.settings.IdleMode;
 import io.fizeau.transports.link.LaunchRequest;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LaunchPlanTest extends LaunchRoleContract {
 
     LaunchPlanTest() {
-        super("SERVER", "SPIN", "constant:1ms", "auto");
+        super("SERVER", ServerSettings.onOwnHost("auto", IdleMode.SPIN, "constant:1ms").arguments().toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto:4", "40-43", "44+40-42:2", "none"})
+    void shouldPassOnEverySettingOfTheServer(String cpus) {
+        ServerSettings settings = ServerSettings.onOwnHost(cpus, IdleMode.SLEEP, "bimodal:1ms/10ms");
+        List<String> arguments = ((RemoteCommand.JavaMain) launch(SPEC, settings.arguments())).arguments();
+
+        assertThat(ServerSettings.parse(arguments.subList(2, arguments.size()))).isEqualTo(settings);
     }
 
     @Test

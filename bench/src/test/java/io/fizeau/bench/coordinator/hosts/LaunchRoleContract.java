@@ -58,7 +58,8 @@ public abstract class LaunchRoleContract {
                 "")) {
             for (int i = 0; i < parameters.size(); i++) {
                 List<String> hostile = new ArrayList<>(parameters);
-                hostile.set(i, value);
+                // A named parameter keeps its name.
+                hostile.set(i, parameters.get(i).substring(0, parameters.get(i).indexOf('=') + 1) + value);
                 assertThatThrownBy(() -> launch(SPEC, hostile), "%s", hostile).isInstanceOf(TransportException.class);
             }
         }

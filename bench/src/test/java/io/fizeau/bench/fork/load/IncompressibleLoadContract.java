@@ -2,7 +2,6 @@ package io.fizeau.bench.fork.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.PeerMonitor;
@@ -20,7 +19,6 @@ import io.fizeau.transports.layer.CompressionLayer;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -63,7 +61,7 @@ public abstract class IncompressibleLoadContract {
         try (ServerThread server = ServerThread.start(
                         transport,
                         transport.loopbackAddress(),
-                        new ServerSettings(OptionalInt.empty(), CpuAffinity.allowed(), IdleMode.YIELD));
+                        ServerSettings.unpinned());
                 Node node = transport.open(NodeContext.named("client", error -> {}))) {
             LoadSettings settings =
                     new LoadSettings(maxBytes, transport.guarantees(), IdleMode.YIELD, TIMEOUT_NS, workload);

@@ -3,6 +3,7 @@ package io.fizeau.studies.balancing;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.DriverCpus;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.fork.fixture.AdaptiveWarmUp;
 import io.fizeau.bench.jmh.IterationMetrics;
@@ -70,7 +71,7 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
                                         CommonOptions.SENDS.name(),
                                         SendMode.BATCHED.name().toLowerCase(Locale.ROOT))),
                 settings,
-                new PinnedThreads("balancing", servingCpus),
+                new PinnedThreads("balancing", servingCpus, new DriverCpus(placement.listedCpus(), servingCpus)),
                 error -> System.err.println(TransportException.messageOf(error)));
         final ForkReport report = new ForkReport();
         report.putAll(loop.serverNotes());
