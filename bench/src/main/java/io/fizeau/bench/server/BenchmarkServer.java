@@ -13,6 +13,8 @@ import io.fizeau.results.run.Note;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The client's handle on the server of a benchmark, wherever the server runs. Thread-safe. */
 public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
@@ -41,6 +43,11 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
     /** Returns the server's process ID, or empty if it is unknown or the server runs on another host. */
     default OptionalLong pid() {
         return OptionalLong.empty();
+    }
+
+    /** Returns {@link #pid()}, and the IDs of the wrapper's processes that wait for it. */
+    default Set<Long> ownPids() {
+        return pid().stream().boxed().collect(Collectors.toSet());
     }
 
     /** Returns the CPU time so far of the processes that a server on another host has started, or NaN if it is unknown; 0 for any other server. May block. */

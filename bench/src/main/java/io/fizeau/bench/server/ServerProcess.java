@@ -15,6 +15,7 @@ import io.fizeau.results.run.Note;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.LinkClient;
+import io.fizeau.transports.link.NamedJava;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,10 +28,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,9 +110,8 @@ public final class ServerProcess implements BenchmarkServer {
     }
 
     private static ServerProcess launch(final Class<?> mainClass, final List<String> args) {
-        final List<String> command = JvmCommand.current().commandLine(mainClass, args);
         try {
-            return new ServerProcess(new ProcessBuilder(command).start(), Optional.empty());
+            return new ServerProcess(JvmCommand.current().processBuilder(mainClass, args).start(), Optional.empty());
         } catch (final IOException e) {
             throw new TransportException(
                     RecoveryAction.FAIL_BENCHMARK, "the server process cannot be started: " + e.getMessage(), e);
@@ -142,7 +145,19 @@ public final class ServerProcess implements BenchmarkServer {
 
     @Override
     public OptionalLong pid() {
-        return linkClient.isEmpty() ? OptionalLong.of(process.pid()) : OptionalLong.empty();
+        return linkClient.isEmpty() ? OptionalLong.of(NamedJava.jvmOf(process).pid()) : OptionalLong.empty();
+    }
+
+    @Override
+    public Set<Long> ownPids() {
+        return linkClient.isPresent()
+                ? Set.of()
+                : Stream.iterate(
+                                NamedJava.jvmOf(process),
+                                handle -> !handle.equals(ProcessHandle.current()),
+                                handle -> handle.parent().orElseGet(ProcessHandle::current))
+                        .map(ProcessHandle::pid)
+                        .collect(Collectors.toSet());
     }
 
     @Override

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
  * The JDK, class path, plug-ins and JVM options that a process passes on to the servers and cluster nodes that it
  * starts, so that a JVM variant applies to all of them. Immutable.
  *
- * @param javaHome the value of {@code java.home}.
+ * @param java the {@link NamedJava}; empty if the user has named none.
  * @param classPath the value of {@code java.class.path}.
  * @param plugins the value of {@value PluginLoader#PROPERTY}; empty if there are no plug-ins.
  * @param options the JVM options, in command-line order.
  */
-public record JvmCommand(String javaHome, String classPath, String plugins, List<String> options) {
+public record JvmCommand(String java, String classPath, String plugins, List<String> options) {
     /** The option that Agrona requires. */
     public static final String ADD_OPENS = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";
 
@@ -62,13 +62,13 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
         options = List.copyOf(options);
     }
 
-    /** Returns the command of this JVM. It omits options from {@link #OPTION_VARIABLES}, which a child inherits. */
+    /** Returns the command of this JVM. It omits the options of {@link #OPTION_VARIABLES} and of a wrapper, which a child gets anyway. */
     public static JvmCommand current() {
         final List<String> environmentOptions = OPTION_VARIABLES.stream()
                 .flatMap(name -> Optional.ofNullable(System.getenv(name)).stream())
                 .toList();
         return new JvmCommand(
-                System.getProperty("java.home"),
+                System.getProperty(NamedJava.PROPERTY, ""),
                 System.getProperty("java.class.path"),
                 PluginLoader.currentPropertyValue(),
                 sharedOptions(ManagementFactory.getRuntimeMXBean().getInputArguments(), environmentOptions));
@@ -82,6 +82,12 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
                         .map(word -> word.replaceAll("\"([^\"]*)\"|'([^']*)'", "$1$2"))
                         .toList())
                 .forEach(arguments::remove);
+        for (int i = arguments.size() - 1; i >= 0; i--) {
+            if (NamedJava.isOwnOption(arguments.get(i))) {
+                arguments.subList(0, i + 1).clear();
+                break;
+            }
+        }
         final List<String> sharedOptions = new ArrayList<>();
         boolean isUserOption = true;
         for (final String argument : arguments) {
@@ -115,7 +121,7 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
     /** Returns this command without the options that the runner added for this host only. */
     public JvmCommand portable() {
         return new JvmCommand(
-                javaHome,
+                java,
                 classPath,
                 plugins,
                 options.stream()
@@ -126,6 +132,9 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
     /** Returns the arguments between the executable and the main class. */
     public List<String> arguments() {
         final List<String> arguments = new ArrayList<>(List.of("-cp", classPath));
+        if (!java.isEmpty()) {
+            arguments.add(NamedJava.option(java));
+        }
         if (!options.contains(ADD_OPENS)) {
             arguments.add(ADD_OPENS);
         }
@@ -134,19 +143,21 @@ public record JvmCommand(String javaHome, String classPath, String plugins, List
         return arguments;
     }
 
-    /** Returns the command line that runs a main class on this host. */
-    public List<String> commandLine(final Class<?> mainClass, final List<String> mainArguments) {
-        final List<String> command =
-                new ArrayList<>(List.of(Path.of(javaHome, "bin", "java").toString()));
+    /** Returns a builder of the process that runs a main class on this host. */
+    public ProcessBuilder processBuilder(final Class<?> mainClass, final List<String> mainArguments) {
+        final List<String> command = new ArrayList<>();
+        command.add(java.isEmpty() ? Path.of(System.getProperty("java.home"), "bin", "java").toString() : java);
         command.addAll(arguments());
         command.add(mainClass.getName());
         command.addAll(mainArguments);
-        return command;
+        final ProcessBuilder builder = new ProcessBuilder(command);
+        NamedJava.undoWrapper(builder);
+        return builder;
     }
 
     /** Encodes this command as one line without tabs. */
     String encode() {
-        return Stream.concat(Stream.of(javaHome, classPath, plugins), options.stream())
+        return Stream.concat(Stream.of(java, classPath, plugins), options.stream())
                 .map(field -> URLEncoder.encode(field, StandardCharsets.UTF_8))
                 .collect(Collectors.joining(" "));
     }

@@ -2,6 +2,7 @@ package io.fizeau.transports.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,14 +41,24 @@ class JvmCommandTest {
     }
 
     @Test
-    void shouldAddNoDefaultExceptTheOpenedPackage() {
-        final JvmCommand command = new JvmCommand("/jdk", "a.jar", "p.jar", List.of("-XX:+UseG1GC"));
+    void shouldNotRepeatTheOptionsThatAWrapperAdds() {
+        final List<String> arguments = new ArrayList<>(List.of("-Da=1", "-javaagent:/wrapper.jar"));
+        arguments.addAll(NamedJava.forkOptions("/wrapper"));
+        arguments.addAll(List.of("-Da=1", "-Xmx1g"));
 
-        assertThat(command.commandLine(String.class, List.of("x")))
+        assertThat(JvmCommand.sharedOptions(arguments, List.of("-Da=1"))).containsExactly("-Da=1", "-Xmx1g");
+    }
+
+    @Test
+    void shouldAddNoDefaultExceptTheOpenedPackage() {
+        final JvmCommand command = new JvmCommand("/jdk/bin/java", "a.jar", "p.jar", List.of("-XX:+UseG1GC"));
+
+        assertThat(command.processBuilder(String.class, List.of("x")).command())
                 .containsExactly(
                         "/jdk/bin/java",
                         "-cp",
                         "a.jar",
+                        "-Dfizeau.java=/jdk/bin/java",
                         JvmCommand.ADD_OPENS,
                         "-XX:+UseG1GC",
                         "-Dfizeau.plugins=p.jar",

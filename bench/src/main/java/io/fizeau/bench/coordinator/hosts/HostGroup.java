@@ -53,6 +53,14 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     private static final Pattern IP_ADDRESS =
             Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-f]{1,4}(:[0-9a-f]{1,4}){7}(%[\\w.-]+)?");
 
+    /** Replaces the ID of a wrapper that has started its JVM without exec by that of the JVM. */
+    private static final String FIND_JVM_SCRIPT = """
+            while ! ps -o comm= -p "$pid" 2>/dev/null | grep -Eq '(^|/)java$'; do
+                child=$(pgrep -nP "$pid" 2>/dev/null) || break
+                pid=$child
+            done
+            """;
+
     private final HostsRequest request;
     private final Path scratchDirectory;
     private final List<HostShell> hosts = new ArrayList<>();
@@ -312,7 +320,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
             RoleRequest.require(
                     processesByPidFile.containsKey(script.pidFile()), "a script for a process that is not running");
             return start(
-                    target, "pid=$(cat " + ShellCommand.quoted(script.pidFile()) + ") || exit; " + script.script());
+                    target, "pid=$(cat " + ShellCommand.quoted(script.pidFile()) + ") || exit; " + (launch.jvm().java().isEmpty() ? "" : FIND_JVM_SCRIPT) + script.script());
         }
         final RemoteCommand.JavaMain main = (RemoteCommand.JavaMain) command;
         if (main.pidFile().isEmpty()) {
@@ -339,7 +347,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         launcherArguments.addAll(jvm.arguments());
         launcherArguments.add(main.mainClass().getName());
         launcherArguments.addAll(main.arguments());
-        return "export FIZEAU_JAVA=" + ShellCommand.quoted(jvm.javaHome()) + "; "
+        return (jvm.java().isEmpty() ? "" : "export FIZEAU_JAVA=" + ShellCommand.quoted(jvm.java()) + "; ")
                 + target.launcherScript(launcherArguments);
     }
 

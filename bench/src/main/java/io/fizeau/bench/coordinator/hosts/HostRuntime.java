@@ -9,7 +9,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,11 +25,8 @@ record HostRuntime(List<RemoteJdk> jdks, List<String> files) {
      * @throws TransportException if the command uses a JDK or a file that is not part of the run.
      */
     JvmCommand translate(final JvmCommand command, final HostRuntime target) {
-        // Prefer an explicitly selected JDK: it may also be this host's default JDK without being the target's default.
-        final int jdkIndex = IntStream.range(0, jdks.size())
-                .filter(i -> jdks.get(i).home().equals(command.javaHome()))
-                .reduce((first, next) -> jdks.get(first).isNamed() ? first : next)
-                .orElseThrow(() -> RoleRequest.rejected("JDK " + command.javaHome()));
+        final int jdkIndex = jdks.stream().map(RemoteJdk::java).toList().indexOf(command.java());
+        RoleRequest.require(jdkIndex >= 0, "JDK " + command.java());
         final String classPath = Stream.of(command.classPath().split(File.pathSeparator, -1))
                 .map(entry -> translate(entry, target))
                 .collect(Collectors.joining(File.pathSeparator));
@@ -42,7 +38,7 @@ record HostRuntime(List<RemoteJdk> jdks, List<String> files) {
                         .map(entry -> Path.of(translate(entry.toString(), target)))
                         .toList())
                 .toList());
-        return new JvmCommand(target.jdks.get(jdkIndex).home(), classPath, plugins, command.options());
+        return new JvmCommand(target.jdks.get(jdkIndex).java(), classPath, plugins, command.options());
     }
 
     private String translate(final String file, final HostRuntime target) {

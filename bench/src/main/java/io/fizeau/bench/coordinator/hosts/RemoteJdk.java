@@ -8,21 +8,20 @@ import java.util.regex.Pattern;
 /**
  * A JDK that starts on a host.
  *
- * @param isNamed whether the user selected it by path.
- * @param home its {@code java.home}.
+ * @param java the executable that the user has named, which may be a wrapper; empty for the host's default.
  * @param version its {@code java.version}.
  */
-record RemoteJdk(boolean isNamed, String home, String version) {
-    /** Prints the system properties, or the first two lines of the error as one line. */
+record RemoteJdk(String java, String version) {
+    /** Prints the executable and the system properties, or the first two lines of the error as one line. */
     private static final String INSPECT_SCRIPT = """
                 java=$1; shift
                 [ ! -d "$java" ] || java=$java/bin/java
-                command -v "$java" >/dev/null || { echo "$java not found: install the JDK at this path" >&2; exit 1; }
+                command -v "$java" >/dev/null || { echo "$java not found: install the JDK or the wrapper at this path" >&2; exit 1; }
                 output=$("$java" "$@" -XshowSettings:properties -version 2>&1 </dev/null) || {
                     echo "$java $* does not start:" "$(printf '%s\\n' "$output" | grep -v 'Picked up' | head -n 2 | tr '\\n' ' ')" >&2
                     exit 1
                 }
-                printf '%s\\n' "$output"
+                printf '    executable = %s\\n%s\\n' "$java" "$output"
                 """;
 
     /** Starts a JVM on a host, or throws a one-line {@link TransportException}. */
@@ -31,7 +30,7 @@ record RemoteJdk(boolean isNamed, String home, String version) {
         final String output = host.query("set -- " + ShellCommand.quoted(java) + ' '
                 + ShellCommand.quoted(jvm.options()) + '\n' + INSPECT_SCRIPT);
         return new RemoteJdk(
-                !jvm.java().isEmpty(), property(host, output, "java.home"), property(host, output, "java.version"));
+                jvm.java().isEmpty() ? "" : property(host, output, "executable"), property(host, output, "java.version"));
     }
 
     private static String property(final HostShell host, final String output, final String name) {

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A JDK with the user's JVM options.
  *
- * @param java the executable or the JDK's directory, at the same path on every host; empty for each host's default.
+ * @param java the executable, a wrapper or the JDK's directory, at the same path on every host; empty for each host's default.
  * @param options all JVM options that the user gave, including those given through JMH.
  */
 public record RequestedJvm(String java, List<String> options) {

@@ -21,6 +21,7 @@ import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.transports.link.JvmCommand;
+import io.fizeau.transports.link.NamedJava;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -84,7 +85,7 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
                 final ChainedOptionsBuilder options = iterations(commandLine.shared(), entry, plan.jmh(row))
                         .include('^' + Pattern.quote(row.benchmark()) + '$')
                         .mode(mode)
-                        .jvmArgsPrepend(pluginArguments(plan, row))
+                        .jvmArgsPrepend(prependedJvmArgs(plan, row, launch.java()))
                         .jvmArgs(jvmArgs.toArray(String[]::new))
                         .jvmArgsAppend();
                 if (mode != entry.getMode()) {
@@ -132,8 +133,9 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
                                 entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME), minTimes.measurement())));
     }
 
-    private static String[] pluginArguments(final SuitePlan plan, final PlannedRow row) {
-        final List<String> arguments = new ArrayList<>(PluginLoader.jvmArguments());
+    private static String[] prependedJvmArgs(final SuitePlan plan, final PlannedRow row, final String java) {
+        final List<String> arguments = new ArrayList<>(NamedJava.forkOptions(java));
+        arguments.addAll(PluginLoader.jvmArguments());
         if (row.params().containsKey(Params.TRANSPORT)
                 && plan.transport(row).guarantees().ioModel().isThreadConfined()) {
             arguments.addAll(EventLoopExecutor.jvmArguments(TransportRows.transport(row)));

@@ -14,6 +14,7 @@ import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.run.Slices;
+import io.fizeau.transports.link.NamedJava;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -226,6 +227,7 @@ public final class JmhJson {
                         && !BenchmarkJvm.isCdsFlag(argument)
                         && !SafepointLog.isOwnOption(argument)
                         && !ClassLoadLog.isOwnOption(argument)
+                        && !NamedJava.isOwnOption(argument)
                         && !argument.startsWith("-D" + PluginLoader.PROPERTY + '='))
                 .toList();
     }

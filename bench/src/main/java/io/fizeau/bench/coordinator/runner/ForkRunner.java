@@ -41,6 +41,7 @@ import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.transports.link.NamedJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -325,7 +326,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 .measurementIterations(jmh.measurementIterations())
                 .measurementTime(jmh.measurementTime())
                 .jvm(launch.java(row.benchmark()))
-                .jvmArgsPrepend()
+                .jvmArgsPrepend(prependedJvmArgs(row))
                 .jvmArgs(Stream.concat(launch.jvmArgs(row.benchmark()).stream(), extraJvmArgs.stream())
                         .toArray(String[]::new))
                 .timeout(TimeValue.milliseconds(iterationTimeout(row).toMillis()));
@@ -337,14 +338,19 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         if (TransportSuites.isStream(suite) && row.params().containsKey(Params.IMPAIR)) {
             options.operationsPerInvocation(1);
         }
-        if (WorkloadLabel.isRequest(row.params())) {
-            options.jvmArgsPrepend(BenchmarkJvm.STABLE_CLIENT_CODE.toArray(String[]::new));
-            if (suite.equals(TransportSuites.ONE_WAY)) {
-                options.operationsPerInvocation(
-                        RequestTrial.window(launch.pluginTransport(row).orElseThrow()));
-            }
+        if (WorkloadLabel.isRequest(row.params()) && suite.equals(TransportSuites.ONE_WAY)) {
+            options.operationsPerInvocation(
+                    RequestTrial.window(launch.pluginTransport(row).orElseThrow()));
         }
         return options;
+    }
+
+    private String[] prependedJvmArgs(final PlannedRow row) {
+        final List<String> arguments = new ArrayList<>(NamedJava.forkOptions(launch.java()));
+        if (WorkloadLabel.isRequest(row.params())) {
+            arguments.addAll(BenchmarkJvm.STABLE_CLIENT_CODE);
+        }
+        return arguments.toArray(String[]::new);
     }
 
     private ChainedOptionsBuilder options(

@@ -17,9 +17,9 @@ class SafepointLogTest {
     void shouldReportAPauseOnTheClockOfNanoTime(@TempDir Path parent) throws Exception {
         String option = SafepointLog.jvmOption(Files.createDirectory(parent.resolve("a b:c")));
         JvmCommand jvm = new JvmCommand(
-                System.getProperty("java.home"), System.getProperty("java.class.path"), "", List.of(option));
+                "", System.getProperty("java.class.path"), "", List.of(option));
 
-        SystemCommandResult result = SystemCommand.run(jvm.commandLine(SafepointLogTest.class, List.of()), "");
+        SystemCommandResult result = SystemCommand.run(jvm.processBuilder(SafepointLogTest.class, List.of()).command(), "");
 
         assertThat(result.isSuccess()).as(result.output()).isTrue();
         assertThat(jvm.portable().options()).as("the options of another host").isEmpty();

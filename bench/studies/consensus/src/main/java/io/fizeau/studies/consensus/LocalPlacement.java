@@ -5,6 +5,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LinkClient;
+import io.fizeau.transports.link.NamedJava;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,13 +41,13 @@ final class LocalPlacement implements NodePlacement {
                 Integer.toString(port),
                 directory(nodeId).toString()));
         arguments.addAll(addresses.get(nodeId));
-        return start(JvmCommand.current().commandLine(ClusterNodeMain.class, arguments));
+        return start(JvmCommand.current().processBuilder(ClusterNodeMain.class, arguments));
     }
 
     @Override
     public Process inject(final int nodeId, final Process node, final NodeAction action, final Duration duration)
             throws IOException {
-        return start(List.of("sh", "-c", action.script(Long.toString(node.pid()), duration)));
+        return start(new ProcessBuilder("sh", "-c", action.script(Long.toString(NamedJava.jvmOf(node).pid()), duration)));
     }
 
     @Override
@@ -81,7 +82,7 @@ final class LocalPlacement implements NodePlacement {
                 .resolveSibling("fizeau-node-" + clusterId + '-' + nodeId);
     }
 
-    private static Process start(final List<String> command) throws IOException {
-        return new ProcessBuilder(command).redirectErrorStream(true).start();
+    private static Process start(final ProcessBuilder builder) throws IOException {
+        return builder.redirectErrorStream(true).start();
     }
 }

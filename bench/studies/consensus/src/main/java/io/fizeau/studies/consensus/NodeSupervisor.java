@@ -1,6 +1,7 @@
 package io.fizeau.studies.consensus;
 
 import io.fizeau.transports.link.HeartbeatInputStream;
+import io.fizeau.transports.link.NamedJava;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +102,7 @@ final class NodeSupervisor implements AutoCloseable {
 
     /** Returns the ID of the current process, which must be local. */
     synchronized long pid() {
-        return Objects.requireNonNull(process).pid();
+        return NamedJava.jvmOf(Objects.requireNonNull(process)).pid();
     }
 
     /** Returns the cause of the first unexplained exit, or else what the current process reported; may be empty. */
