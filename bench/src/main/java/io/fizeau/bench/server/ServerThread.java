@@ -2,6 +2,7 @@ package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.pin.ProcessCpus;
 import io.fizeau.bench.common.pin.TransportNotes;
@@ -225,6 +226,11 @@ public final class ServerThread implements BenchmarkServer {
         notes.put(Notes.CPU.server(), CpuPlacement.text(cpus.cpu(), threads.pinningError()));
         if (cpus.cpu().isPresent() && cpus.workerCpus().size() > 1 && (!waitModel.isCallerDriven() || isPolledPerConnection)) {
             notes.put(Notes.SERVER_WORKER_CPUS, cpus.workerCpus().toString());
+        }
+        if (settings.sharedCpus().isEmpty()) {
+            final CpuSet ownCpus = settings.ownCpus();
+            notes.put(Notes.SERVER_ALLOWED_CPUS, ownCpus.toString());
+            notes.put(Notes.SERVER_USABLE_CORES, Integer.toString(CpuTopology.ofThisHost().coreCount(ownCpus)));
         }
         notes.put(Notes.THREADING.server(), listener.threadingMode().name().toLowerCase(Locale.ROOT));
         notes.put(Notes.WAITS.server(), waitStrategyName());

@@ -74,6 +74,12 @@ public final class Notes {
     /** The number of cores among the {@link #ALLOWED_CPUS} on which a thread can spin. */
     public static final Note USABLE_CORES = new Note("usableCores");
 
+    /** The same as {@link #ALLOWED_CPUS}, for a server on another host; absent on one host. */
+    public static final Note SERVER_ALLOWED_CPUS = new Note("serverAllowedCpus");
+
+    /** The same as {@link #USABLE_CORES}, for such a server. */
+    public static final Note SERVER_USABLE_CORES = new Note("serverUsableCores");
+
     /** Where the server ran: {@code thread}, {@code process}, or its address. */
     public static final Note SERVER = new Note("server");
 

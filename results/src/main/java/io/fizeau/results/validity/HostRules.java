@@ -42,6 +42,8 @@ final class HostRules {
     private static Stream<Finding> spinningThreads(final ForkEntry fork) {
         final Map<Note, String> notes = fork.notes();
         final Map<String, Integer> spinningThreadsByRole = new LinkedHashMap<>();
+        final boolean hasServerHost = notes.containsKey(Notes.SERVER_ALLOWED_CPUS);
+        final Map<String, Integer> onServerHost = hasServerHost ? new LinkedHashMap<>() : spinningThreadsByRole;
         if (SPIN.equals(notes.get(Notes.WAITS.client()))) {
             final int threads = Math.max(1, parseCount(notes.get(Notes.CLIENT_THREADS)));
             spinningThreadsByRole.put("client", threads);
@@ -55,15 +57,29 @@ final class HostRules {
         }
         // An external server reports no notes and may be on another host.
         if (SPIN.equals(notes.get(Notes.WAITS.server()))) {
-            spinningThreadsByRole.put(
+            onServerHost.put(
                     "internal".equals(notes.get(Notes.THREADING.server())) ? "server transport" : "server", 1);
         }
         addDriver(spinningThreadsByRole, ForkSide.CLIENT, notes);
-        addDriver(spinningThreadsByRole, ForkSide.SERVER, notes);
+        addDriver(onServerHost, ForkSide.SERVER, notes);
+        final Stream<Finding> ofClientHost =
+                onOneHost(spinningThreadsByRole, notes, Notes.ALLOWED_CPUS, Notes.USABLE_CORES);
+        return hasServerHost
+                ? Stream.concat(
+                        ofClientHost, onOneHost(onServerHost, notes, Notes.SERVER_ALLOWED_CPUS, Notes.SERVER_USABLE_CORES))
+                : ofClientHost;
+    }
+
+    /** Checks the spinning threads of one host against the notes that describe its CPUs. */
+    private static Stream<Finding> onOneHost(
+            final Map<String, Integer> spinningThreadsByRole,
+            final Map<Note, String> notes,
+            final Note allowedCpus,
+            final Note usableCores) {
         final int count = spinningThreadsByRole.values().stream()
                 .mapToInt(Integer::intValue)
                 .sum();
-        final int allowedCpuCount = cpuCount(notes.getOrDefault(Notes.ALLOWED_CPUS, ""));
+        final int allowedCpuCount = cpuCount(notes.getOrDefault(allowedCpus, ""));
         final String roles = spinningThreadsByRole.entrySet().stream()
                 .map(role -> role.getValue() + " " + role.getKey())
                 .collect(Collectors.joining(", "));
@@ -71,11 +87,11 @@ final class HostRules {
             return Stream.of(oversubscribed(count, roles, allowedCpuCount));
         }
         final String clientCpu = notes.getOrDefault(Notes.CPU.client(), "");
-        final boolean isShared = clientCpu.matches("\\d+") && clientCpu.equals(notes.get(Notes.CPU.server()));
+        final boolean isShared = !notes.containsKey(Notes.SERVER_ALLOWED_CPUS) && clientCpu.matches("\\d+") && clientCpu.equals(notes.get(Notes.CPU.server()));
         if (isShared && SPIN.equals(notes.get(Notes.WAITS.client())) && SPIN.equals(notes.get(Notes.WAITS.server()))) {
             return Stream.of(oversubscribed(2, "1 client, 1 server", 1));
         }
-        final int coreCount = parseCount(notes.get(Notes.USABLE_CORES));
+        final int coreCount = parseCount(notes.get(usableCores));
         return coreCount > 0 && count > coreCount
                 ? Stream.of(Finding.warning(
                         FindingKind.TOO_FEW_CORES,

@@ -28,6 +28,16 @@ class HostRulesTest {
     }
 
     @Test
+    void shouldCountTheThreadsOfEachHostAgainstItsOwnCpus() {
+        spinning("0").note("clientCpu", "0").note("serverCpu", "0").note("serverAllowedCpus", "0");
+        assertThat(firstRowValidity().reasons()).isEmpty();
+
+        spinning("0-63").note("serverAllowedCpus", "0-1").note("serverDriverSpins", "2");
+        assertThat(firstRowValidity().reasons())
+                .containsExactly("3 spinning threads (1 server, 2 server media driver) on 2 CPUs");
+    }
+
+    @Test
     void shouldCountTheSpinningThreadsOfTransports() {
         spinning("0,2").note("clientTransportWaits", "spin").note("serverThreading", "internal");
         assertThat(firstRowValidity().reasons())

@@ -9,14 +9,20 @@ import io.fizeau.bench.coordinator.experiment.ExperimentKey;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
 import io.fizeau.bench.coordinator.hosts.MultiHostRun;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.document.NumberFormats;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Checks the machine. */
@@ -34,6 +40,10 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
+
+    /** The address of this host on the measured network, whose NIC decides which isolated CPUs are recommended. */
+    @Option(names = "--address", hidden = true)
+    private @Nullable InetAddress address;
 
     private DoctorCommand(final LaunchSettings settings) {
         this.settings = settings;
@@ -58,7 +68,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     private int runDiagnostics() {
         out.println("Examining this machine, about five seconds ...");
-        final List<DiagnosticFinding> findings = Diagnostics.ofThisHost().findings();
+        final List<DiagnosticFinding> findings = Diagnostics.ofThisHost().findings(nic());
         for (final DiagnosticFinding finding : findings) {
             out.printf(Locale.ROOT, "%-7s  %-20s %s%n", finding.level(), finding.subject(), finding.text());
             if (!finding.advice().isEmpty()) {
@@ -75,6 +85,21 @@ final class DoctorCommand implements Callable<Integer> {
                                         + "."
                                 : "Suitable for measurements.");
         return badCount > 0 ? ExitStatus.FAILED : ExitStatus.OK;
+    }
+
+    private String nic() {
+        if (address == null) {
+            return "";
+        }
+        try {
+            final NetworkInterface nic = NetworkInterface.getByInetAddress(address);
+            if (nic == null) {
+                throw TransportException.badRequest(address.getHostAddress() + " is not an address of this host");
+            }
+            return nic.getName();
+        } catch (final SocketException e) {
+            throw TransportException.badRequest("cannot list the network interfaces: " + e.getMessage(), e);
+        }
     }
 
     private static long count(final List<DiagnosticFinding> findings, final DiagnosticLevel level) {

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.host.ClockProbe;
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.IsolatedCpus;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.core.error.TransportException;
@@ -86,9 +87,10 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
      * Runs all checks. One thread spins for under two seconds, and then two threads measure the core-to-core latency
      * and the network emulators for about two seconds.
      *
+     * @param nic the name of the measured network interface; empty for that of the default route.
      * @return the findings, grouped by subject.
      */
-    public List<DiagnosticFinding> findings() {
+    public List<DiagnosticFinding> findings(final String nic) {
         final HostDiagnostics hostDiagnostics = new HostDiagnostics(host);
         final List<DiagnosticFinding> findings = new ArrayList<>(hostDiagnostics.cpus());
         findings.addAll(hostDiagnostics.load());
@@ -96,9 +98,18 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         findings.addAll(hostDiagnostics.memory());
         findings.addAll(hostDiagnostics.network());
         findings.addAll(hostDiagnostics.tools());
+        IsolatedCpus.near(nic, files).map(Diagnostics::isolatedCpusFinding).ifPresent(findings::add);
         findings.addAll(TransportDiagnostics.findings());
         findings.addAll(LinkDiagnostics.findings());
         return findings;
+    }
+
+    private static DiagnosticFinding isolatedCpusFinding(final IsolatedCpus isolated) {
+        return DiagnosticFinding.warnIf(
+                IntStream.of(isolated.cpus().toArray()).noneMatch(CpuAffinity.allowed()::contains),
+                "isolated CPUs",
+                isolated.describe() + ": " + isolated.parameters(),
+                "a run uses them only if you name them; first make sure that no other process needs them");
     }
 
     private List<DiagnosticFinding> measuredFindings() {

@@ -1,9 +1,6 @@
 package io.fizeau.bench.coordinator.doctor;
 
-import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
-import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.host.SocketBuffer;
@@ -14,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Checks of a host manifest. A missing value is reported as unknown.
@@ -177,16 +173,9 @@ record HostDiagnostics(Map<String, String> host) {
     }
 
     private static DiagnosticFinding placement() {
-        final CpuSet allowedCpus = CpuAffinity.allowed();
-        final CpuSet isolatedCpus = CpuTopology.ofThisHost().isolatedCpus();
         final String text = CpuPlacement.describeDefault();
         return HostPlatform.isLinux()
-                ? DiagnosticFinding.warnIf(
-                        isolatedCpus.size() > 0
-                                && IntStream.of(isolatedCpus.toArray()).noneMatch(allowedCpus::contains),
-                        "CPU affinity",
-                        text,
-                        "to use the isolated CPUs, start with: taskset -c " + allowedCpus + ',' + isolatedCpus)
+                ? DiagnosticFinding.ok("CPU affinity", text)
                 : DiagnosticFinding.warn("CPU affinity", text, "use Linux to compare tail latency");
     }
 

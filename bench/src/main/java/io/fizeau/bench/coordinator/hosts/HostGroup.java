@@ -114,6 +114,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
                     request.jvms(),
                     preparedHosts.stream().map(PreparedHost::address).toList());
             if (!request.transports().isEmpty()) {
+                ServerCpuCheck.run(preparedHosts.get(LaunchPlan.SERVER), request.serverCpus());
                 installFiles();
                 openControlSocket();
             }

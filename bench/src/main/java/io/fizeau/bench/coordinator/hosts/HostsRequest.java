@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param payloadFile the samples from which servers generate responses; one of {@code files}.
  * @param jvms the JVM of each variant. Each must start on every host.
  * @param transports the transports that servers are started for.
+ * @param serverCpus the values of {@code serverCpu}, which the server's host must be able to provide.
  * @param outputDirectory the local directory for run folders.
  */
 public record HostsRequest(
@@ -29,6 +30,7 @@ public record HostsRequest(
         Optional<Path> payloadFile,
         List<RequestedJvm> jvms,
         List<TransportSpec> transports,
+        List<String> serverCpus,
         Path outputDirectory) {
     /** Copies the lists without duplicates. An empty list of JVMs selects {@link RequestedJvm#DEFAULT}. */
     public HostsRequest {
@@ -42,6 +44,7 @@ public record HostsRequest(
                 ? List.of(RequestedJvm.DEFAULT)
                 : jvms.stream().distinct().toList();
         transports = List.copyOf(transports);
+        serverCpus = serverCpus.stream().distinct().toList();
         outputDirectory = outputDirectory.toAbsolutePath();
     }
 }

@@ -100,6 +100,7 @@ public final class MultiHostRun {
                         Optional.empty(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         settings.runsDirectory()),
                 settings)) {
             for (final PreparedHost preparedHost : hosts.all()) {

@@ -11,6 +11,8 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER_MANIF
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuRequest;
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.bench.common.workload.TraceFile;
@@ -283,6 +285,9 @@ public final class SuiteSource implements BenchmarkSource {
                     variants.jvms(),
                     plan.rows().transports().stream()
                             .map(ConfiguredTransport::spec)
+                            .toList(),
+                    ((SuitePlan) plan.rows()).rows().stream()
+                            .map(row -> row.params().getOrDefault(CpuRequest.SERVER, CpuPlacement.AUTO))
                             .toList(),
                     context.outputDirectory());
             return MultiHostRun.run(request, context.settings(), storedYaml, host -> {

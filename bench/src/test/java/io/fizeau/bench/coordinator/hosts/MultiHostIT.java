@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
@@ -104,6 +107,34 @@ class MultiHostIT {
             assertThat(run.exitStatus()).isEqualTo(2);
             assertThat(run.out().lines().skip(1)).singleElement().asString().containsPattern(reason);
             hosts.awaitNoProcesses();
+        }
+    }
+
+    /** The client's host has the first CPU only, and the server's has all. */
+    @Test
+    void shouldLetEachHostDecideOnItsOwnCpus() throws Exception {
+        CpuSet cpus = CpuAffinity.allowed();
+        assumeTrue(CpuTopology.ofThisHost().coreCount(cpus) > 1, "needs two cores");
+        String list = cpus.get(1) + "+" + cpus.get(0);
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "taskset -cp " + cpus.get(0) + " $$")) {
+            FizeauProcess swapped = hosts.fizeau("run --hosts box2,box1", SHORT_RUN, "-p", "serverCpu=" + list);
+
+            assertThat(swapped.exitStatus()).as(swapped.out()).isEqualTo(2);
+            assertThat(swapped.out()).contains("on box1: serverCpu=" + list + ": CPU " + cpus.get(1) + " is not among");
+            assertThat(hosts.out()).doesNotExist();
+
+            FizeauProcess run = hosts.fizeau(
+                    "run --hosts box1,box2 --rounds 1", SHORT_RUN, "-r", "100ms", "-p", "serverCpu=auto:1," + list);
+
+            assertThat(run.exitStatus()).as(run.out()).isZero();
+            assertThat(hosts.forkNotes())
+                    .hasSize(2)
+                    .allSatisfy(notes -> {
+                        assertThat(notes.path("allowedCpus").asText()).isEqualTo(Integer.toString(cpus.get(0)));
+                        assertThat(notes.path("serverAllowedCpus").asText()).isEqualTo(cpus.toString());
+                    })
+                    .anySatisfy(notes -> assertThat(notes.path("serverCpu").asInt(-1)).isEqualTo(cpus.get(1)));
+            assertThat(run.out()).doesNotContain("spinning threads");
         }
     }
 
