@@ -38,18 +38,14 @@ public final class ServerMain {
      */
     public static void main(final String[] args) {
         run(() -> {
-            final ServerSettings serverSettings = ServerSettings.parse(List.of(args).subList(2, args.length));
+            final ServerSettings serverSettings =
+                    ServerSettings.parse(List.of(args).subList(2, args.length));
             // Transports may derive defaults from the affinity when they are loaded.
             serverSettings.sharedCpus().ifPresent(ServerMain::resetAffinity);
             final ConfiguredTransport transport = Transports.installed().resolve(args[0]);
             final Address bindAddress =
                     args[1].equals(CpuPlacement.AUTO) ? transport.loopbackAddress() : Address.parse(args[1]);
-            return new ServerThread(
-                    transport,
-                    bindAddress,
-serverSettings,
-                    error -> {},
-                    ServerMain::fail);
+            return new ServerThread(transport, bindAddress, serverSettings, error -> {}, ServerMain::fail);
         });
     }
 

@@ -111,7 +111,8 @@ public final class ServerProcess implements BenchmarkServer {
 
     private static ServerProcess launch(final Class<?> mainClass, final List<String> args) {
         try {
-            return new ServerProcess(JvmCommand.current().processBuilder(mainClass, args).start(), Optional.empty());
+            return new ServerProcess(
+                    JvmCommand.current().processBuilder(mainClass, args).start(), Optional.empty());
         } catch (final IOException e) {
             throw new TransportException(
                     RecoveryAction.FAIL_BENCHMARK, "the server process cannot be started: " + e.getMessage(), e);

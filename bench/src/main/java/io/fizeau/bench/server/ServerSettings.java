@@ -75,7 +75,9 @@ public record ServerSettings(
         final ServerSettings settings = new ServerSettings(
                 value(arguments, CpuRequest.SERVER),
                 value(arguments, CpuRequest.CLIENT),
-                sharedCpus.isEmpty() ? Optional.empty() : Optional.of(CpuSet.of().with(sharedCpus)),
+                sharedCpus.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(CpuSet.of().with(sharedCpus)),
                 Stream.of(IdleMode.values())
                         .filter(mode -> mode.name().equals(idleMode))
                         .findFirst()
@@ -96,8 +98,8 @@ public record ServerSettings(
     }
 
     private static TransportException malformed(final List<String> arguments) {
-        return TransportException.badRequest(
-                "the server's settings " + arguments + " must have the form " + unpinned().arguments());
+        return TransportException.badRequest("the server's settings " + arguments + " must have the form "
+                + unpinned().arguments());
     }
 
     /**
@@ -125,7 +127,8 @@ public record ServerSettings(
 
     /** Returns the CPUs that the server may use on a host of its own, including the isolated ones that it names. */
     CpuSet ownCpus() {
-        return CpuAffinity.allowed().with(CpuRequest.parse(CpuRequest.SERVER, serverCpu).cpus());
+        return CpuAffinity.allowed()
+                .with(CpuRequest.parse(CpuRequest.SERVER, serverCpu).cpus());
     }
 
     /** Returns the idle mode on this host. On a shared one, the fork has decided for both sides. */

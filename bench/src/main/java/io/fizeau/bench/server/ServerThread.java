@@ -144,8 +144,7 @@ public final class ServerThread implements BenchmarkServer {
         this.isConfined = transport.guarantees().ioModel().isThreadConfined();
         this.poller = new OwnerThread(
                 task -> threads.newThread(task, servingCpus, transport.transport()::newEventLoopThread));
-        final ConnectionHandler handler =
-                isPolledPerConnection ? withThreadPerConnection(echoHandler) : echoHandler;
+        final ConnectionHandler handler = isPolledPerConnection ? withThreadPerConnection(echoHandler) : echoHandler;
         this.process = transport.startProcess(
                 bindAddress,
                 new NodeContext("server", threads, this::onProcessExit),
@@ -224,13 +223,17 @@ public final class ServerThread implements BenchmarkServer {
         final Map<Note, String> notes = JvmNotes.of(ForkSide.SERVER);
         notes.put(Notes.SERVER_TRANSPORT, transport.spec().text());
         notes.put(Notes.CPU.server(), CpuPlacement.text(cpus.cpu(), threads.pinningError()));
-        if (cpus.cpu().isPresent() && cpus.workerCpus().size() > 1 && (!waitModel.isCallerDriven() || isPolledPerConnection)) {
+        if (cpus.cpu().isPresent()
+                && cpus.workerCpus().size() > 1
+                && (!waitModel.isCallerDriven() || isPolledPerConnection)) {
             notes.put(Notes.SERVER_WORKER_CPUS, cpus.workerCpus().toString());
         }
         if (settings.sharedCpus().isEmpty()) {
             final CpuSet ownCpus = settings.ownCpus();
             notes.put(Notes.SERVER_ALLOWED_CPUS, ownCpus.toString());
-            notes.put(Notes.SERVER_USABLE_CORES, Integer.toString(CpuTopology.ofThisHost().coreCount(ownCpus)));
+            notes.put(
+                    Notes.SERVER_USABLE_CORES,
+                    Integer.toString(CpuTopology.ofThisHost().coreCount(ownCpus)));
         }
         notes.put(Notes.THREADING.server(), listener.threadingMode().name().toLowerCase(Locale.ROOT));
         notes.put(Notes.WAITS.server(), waitStrategyName());
@@ -419,7 +422,8 @@ public final class ServerThread implements BenchmarkServer {
             @Override
             public void onOpen(final Connection connection) {
                 delegate.onOpen(connection);
-                threads.newThread(() -> pollUntilClosed(connection), cpus.workerCpus()).start();
+                threads.newThread(() -> pollUntilClosed(connection), cpus.workerCpus())
+                        .start();
             }
 
             @Override
@@ -430,8 +434,7 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     private void pollUntilClosed(final Connection connection) {
-        final IdleStrategy idleStrategy =
-                isBlocking ? NoOpIdleStrategy.INSTANCE : idleMode.newStrategy();
+        final IdleStrategy idleStrategy = isBlocking ? NoOpIdleStrategy.INSTANCE : idleMode.newStrategy();
         final PollCounter counter = costs.newPollCounter();
         while (isRunning && connection.state() != ConnectionState.CLOSED) {
             final int workCount = connection.poll(POLL_LIMIT);

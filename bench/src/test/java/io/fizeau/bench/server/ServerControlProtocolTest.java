@@ -16,9 +16,7 @@ class ServerControlProtocolTest {
     void shouldRespondToCommandsButNotToHeartbeats() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (ServerThread server = ServerThread.start(
-                Transports.installed().resolve("tcp-nio"),
-                HostPort.loopback(),
-                ServerSettings.unpinned())) {
+                Transports.installed().resolve("tcp-nio"), HostPort.loopback(), ServerSettings.unpinned())) {
             ServerControlProtocol.serve(
                     server,
                     new ByteArrayInputStream("\npauses\n\n\nnotes\n".getBytes(UTF_8)),

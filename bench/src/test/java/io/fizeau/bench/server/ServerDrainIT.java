@@ -112,10 +112,7 @@ final class ServerDrainIT {
     }
 
     private static ServerThread start(final ConfiguredTransport transport) {
-        return ServerThread.start(
-                transport,
-                transport.loopbackAddress(),
-                ServerSettings.unpinned());
+        return ServerThread.start(transport, transport.loopbackAddress(), ServerSettings.unpinned());
     }
 
     private static void send(

@@ -29,8 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests the reports of a server process, and that it never outlives its parent. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ServerProcessIT {
-    private static final ServerSettings UNPINNED =
-            ServerSettings.unpinned();
+    private static final ServerSettings UNPINNED = ServerSettings.unpinned();
 
     @Test
     void shouldReportAddressAndStatistics() {

@@ -57,8 +57,7 @@ final class HostRules {
         }
         // An external server reports no notes and may be on another host.
         if (SPIN.equals(notes.get(Notes.WAITS.server()))) {
-            onServerHost.put(
-                    "internal".equals(notes.get(Notes.THREADING.server())) ? "server transport" : "server", 1);
+            onServerHost.put("internal".equals(notes.get(Notes.THREADING.server())) ? "server transport" : "server", 1);
         }
         addDriver(spinningThreadsByRole, ForkSide.CLIENT, notes);
         addDriver(onServerHost, ForkSide.SERVER, notes);
@@ -66,7 +65,8 @@ final class HostRules {
                 onOneHost(spinningThreadsByRole, notes, Notes.ALLOWED_CPUS, Notes.USABLE_CORES);
         return hasServerHost
                 ? Stream.concat(
-                        ofClientHost, onOneHost(onServerHost, notes, Notes.SERVER_ALLOWED_CPUS, Notes.SERVER_USABLE_CORES))
+                        ofClientHost,
+                        onOneHost(onServerHost, notes, Notes.SERVER_ALLOWED_CPUS, Notes.SERVER_USABLE_CORES))
                 : ofClientHost;
     }
 
@@ -87,7 +87,9 @@ final class HostRules {
             return Stream.of(oversubscribed(count, roles, allowedCpuCount));
         }
         final String clientCpu = notes.getOrDefault(Notes.CPU.client(), "");
-        final boolean isShared = !notes.containsKey(Notes.SERVER_ALLOWED_CPUS) && clientCpu.matches("\\d+") && clientCpu.equals(notes.get(Notes.CPU.server()));
+        final boolean isShared = !notes.containsKey(Notes.SERVER_ALLOWED_CPUS)
+                && clientCpu.matches("\\d+")
+                && clientCpu.equals(notes.get(Notes.CPU.server()));
         if (isShared && SPIN.equals(notes.get(Notes.WAITS.client())) && SPIN.equals(notes.get(Notes.WAITS.server()))) {
             return Stream.of(oversubscribed(2, "1 client, 1 server", 1));
         }

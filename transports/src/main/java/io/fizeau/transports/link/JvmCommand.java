@@ -146,7 +146,11 @@ public record JvmCommand(String java, String classPath, String plugins, List<Str
     /** Returns a builder of the process that runs a main class on this host. */
     public ProcessBuilder processBuilder(final Class<?> mainClass, final List<String> mainArguments) {
         final List<String> command = new ArrayList<>();
-        command.add(java.isEmpty() ? Path.of(System.getProperty("java.home"), "bin", "java").toString() : java);
+        command.add(
+                java.isEmpty()
+                        ? Path.of(System.getProperty("java.home"), "bin", "java")
+                                .toString()
+                        : java);
         command.addAll(arguments());
         command.add(mainClass.getName());
         command.addAll(mainArguments);

@@ -101,6 +101,7 @@ public final class NamedJava {
     private static Optional<Integer> niceness(final long pid) {
         return Optional.of(HostFiles.ofThisHost().readText("/proc/" + pid + "/stat"))
                 .filter(HostFiles::isAvailable)
-                .map(stat -> Integer.valueOf(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[NICENESS_INDEX]));
+                .map(stat -> Integer.valueOf(
+                        stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[NICENESS_INDEX]));
     }
 }

@@ -24,7 +24,11 @@ import java.util.stream.Stream;
  * @param serverList the further CPUs that the user has listed for the server.
  */
 public record CpuPlacement(
-        OptionalInt client, OptionalInt server, int serverCpuCount, List<Integer> clientList, List<Integer> serverList) {
+        OptionalInt client,
+        OptionalInt server,
+        int serverCpuCount,
+        List<Integer> clientList,
+        List<Integer> serverList) {
     /** The option value for automatic placement. */
     public static final String AUTO = "auto";
 
@@ -105,9 +109,11 @@ public record CpuPlacement(
 
     private static CpuPlacement choosePair(
             final CpuRequest client, final CpuRequest server, final CpuSet allowedCpus, final CpuTopology topology) {
-        final List<CpuLocation> listedCpus = locate(CpuSet.of().with(client.rest()).with(server.rest()), topology);
+        final List<CpuLocation> listedCpus =
+                locate(CpuSet.of().with(client.rest()).with(server.rest()), topology);
         final CpuSet freeCpus = CpuSet.of(locate(allowedCpus, topology).stream()
-                .filter(cpu -> listedCpus.stream().noneMatch(listed -> listed.core().equals(cpu.core())))
+                .filter(cpu ->
+                        listedCpus.stream().noneMatch(listed -> listed.core().equals(cpu.core())))
                 .mapToInt(CpuLocation::cpu)
                 .toArray());
         final List<CpuLocation> serverCandidates = locate(CpuSet.of(server.first(), freeCpus), topology);
@@ -128,7 +134,9 @@ public record CpuPlacement(
                 server.isAuto()
                         ? best.stream().mapToInt(pair -> pair.server.cpu()).findAny()
                         : server.first(),
- server.workerCpuCount(), client.rest(), server.rest());
+                server.workerCpuCount(),
+                client.rest(),
+                server.rest());
     }
 
     /** Resolves the client's CPU if the server may use all CPUs. By default, the client is pinned only if it gets a core to itself. */
@@ -146,7 +154,8 @@ public record CpuPlacement(
         }
         final List<CpuLocation> clientCpus = locate(CpuSet.of(client.getAsInt()).with(clientList), topology);
         final CpuSet rest = CpuSet.of(IntStream.of(allowedCpus.toArray())
-                .filter(cpu -> clientCpus.stream().noneMatch(taken -> taken.core().contains(cpu)))
+                .filter(cpu ->
+                        clientCpus.stream().noneMatch(taken -> taken.core().contains(cpu)))
                 .toArray());
         return rest.size() == 0 ? allowedCpus : rest;
     }
@@ -234,10 +243,13 @@ public record CpuPlacement(
         if (!list.isEmpty() || (isClient ? client : server).isEmpty()) {
             return list;
         }
-        final boolean isAlone = client.isEmpty() || server.isEmpty() || !listedCpus().isEmpty();
+        final boolean isAlone =
+                client.isEmpty() || server.isEmpty() || !listedCpus().isEmpty();
         final int furtherWorkerCount = serverList.isEmpty() ? Math.max(0, serverCpuCount - 1) : 0;
         final List<CpuLocation> pinnedCpus = locate(
-                CpuSet.of(IntStream.concat(client.stream(), server.stream()).toArray()).with(listedCpus()), topology);
+                CpuSet.of(IntStream.concat(client.stream(), server.stream()).toArray())
+                        .with(listedCpus()),
+                topology);
         final Map<CpuSet, CpuLocation> firstCpuOfCore = new HashMap<>();
         locate(allowedCpus, topology).forEach(cpu -> firstCpuOfCore.putIfAbsent(cpu.core(), cpu));
         // Both sides use one ranking, so that their CPUs are disjoint.

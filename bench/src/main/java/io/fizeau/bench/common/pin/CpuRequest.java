@@ -26,7 +26,7 @@ public record CpuRequest(boolean isAuto, List<Integer> cpus, int workerCpuCount)
 
     private static final String RANGE = "\\d{1,5}(?:-\\d{1,5})?";
     private static final Pattern SYNTAX =
-            Pattern.compile("none|(auto|" + RANGE + "(?:\\+" + RANGE + "){0,255})(?::([1-9]\\d{0,3}))?");
+            Pattern.compile("none|(auto|" + RANGE + "(?:\\+" + RANGE + "){0,511})(?::([1-9]\\d{0,3}))?");
 
     /** Copies the list. */
     public CpuRequest {
@@ -52,8 +52,8 @@ public record CpuRequest(boolean isAuto, List<Integer> cpus, int workerCpuCount)
                 isAuto || matcher.group(1) == null ? List.of() : parseList(name + '=' + text, matcher.group(1));
         final int count = matcher.group(2) == null ? 0 : Integer.parseInt(matcher.group(2));
         if (cpus.size() > 1 && count > cpus.size()) {
-            throw TransportException.badRequest(name + '=' + text + " gives the workers " + count
-                    + " CPUs, but lists " + cpus.size() + ": lower the count, or list more");
+            throw TransportException.badRequest(name + '=' + text + " gives the workers " + count + " CPUs, but lists "
+                    + cpus.size() + ": lower the count, or list more");
         }
         return new CpuRequest(isAuto, cpus, count);
     }

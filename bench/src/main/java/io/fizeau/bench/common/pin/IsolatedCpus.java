@@ -81,7 +81,8 @@ public record IsolatedCpus(CpuSet cpus, int numaNode, String nic, OptionalInt ni
         if (nicNode.isEmpty()) {
             return text + "; the NUMA node of " + (nic.isEmpty() ? "the NIC" : nic) + " is unknown";
         }
-        return text + (isAtNic() ? ", like " + nic : "; " + nic + " is on node " + nicNode.getAsInt() + ", which has none");
+        return text
+                + (isAtNic() ? ", like " + nic : "; " + nic + " is on node " + nicNode.getAsInt() + ", which has none");
     }
 
     /** Returns the parameters that select the CPUs, for one side of a run across hosts and for a run on this host. */

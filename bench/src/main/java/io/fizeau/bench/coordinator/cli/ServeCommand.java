@@ -117,16 +117,11 @@ final class ServeCommand implements Callable<Integer> {
         final AtomicReference<@Nullable String> failure = new AtomicReference<>();
         final Watchdog watchdog = new Watchdog(STOP_TIMEOUT_MS);
         final RateLimitedErrorPrinter errors = new RateLimitedErrorPrinter(System.err, System::nanoTime);
-        try (ServerThread server = new ServerThread(
-                transport,
-                address,
-                settings,
-                errors,
-                reason -> {
-                    failure.compareAndSet(null, reason);
-                    watchdog.arm();
-                    stopRequested.countDown();
-                })) {
+        try (ServerThread server = new ServerThread(transport, address, settings, errors, reason -> {
+            failure.compareAndSet(null, reason);
+            watchdog.arm();
+            stopRequested.countDown();
+        })) {
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(
                             () -> {

@@ -321,7 +321,9 @@ final class HostGroup implements ClientFiles, AutoCloseable {
             RoleRequest.require(
                     processesByPidFile.containsKey(script.pidFile()), "a script for a process that is not running");
             return start(
-                    target, "pid=$(cat " + ShellCommand.quoted(script.pidFile()) + ") || exit; " + (launch.jvm().java().isEmpty() ? "" : FIND_JVM_SCRIPT) + script.script());
+                    target,
+                    "pid=$(cat " + ShellCommand.quoted(script.pidFile()) + ") || exit; "
+                            + (launch.jvm().java().isEmpty() ? "" : FIND_JVM_SCRIPT) + script.script());
         }
         final RemoteCommand.JavaMain main = (RemoteCommand.JavaMain) command;
         if (main.pidFile().isEmpty()) {

@@ -30,7 +30,8 @@ record RemoteJdk(String java, String version) {
         final String output = host.query("set -- " + ShellCommand.quoted(java) + ' '
                 + ShellCommand.quoted(jvm.options()) + '\n' + INSPECT_SCRIPT);
         return new RemoteJdk(
-                jvm.java().isEmpty() ? "" : property(host, output, "executable"), property(host, output, "java.version"));
+                jvm.java().isEmpty() ? "" : property(host, output, "executable"),
+                property(host, output, "java.version"));
     }
 
     private static String property(final HostShell host, final String output, final String name) {

@@ -286,9 +286,10 @@ public final class SuiteSource implements BenchmarkSource {
                     plan.rows().transports().stream()
                             .map(ConfiguredTransport::spec)
                             .toList(),
-                    ((SuitePlan) plan.rows()).rows().stream()
-                            .map(row -> row.params().getOrDefault(CpuRequest.SERVER, CpuPlacement.AUTO))
-                            .toList(),
+                    ((SuitePlan) plan.rows())
+                            .rows().stream()
+                                    .map(row -> row.params().getOrDefault(CpuRequest.SERVER, CpuPlacement.AUTO))
+                                    .toList(),
                     context.outputDirectory());
             return MultiHostRun.run(request, context.settings(), storedYaml, host -> {
                 final Experiment onHost = experiment

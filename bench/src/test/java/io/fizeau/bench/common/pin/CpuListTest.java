@@ -35,9 +35,7 @@ class CpuListTest {
                 .write("../class/net/eth1/device/numa_node", 1)
                 .write("../class/net/bond0/lower_eth1/device/numa_node", 1)
                 .write("../class/net/veth0/mtu", 1500)
-                .write(
-                        "../../proc/net/route",
-                        """
+                .write("../../proc/net/route", """
                         Iface Destination Gateway Flags RefCnt Use Metric Mask MTU Window IRTT
                         eth0 0002000A 00000000 0001 0 0 0 00FFFFFF 0 0 0
                         eth1 00000000 0101000A 0003 0 0 0 00000000 0 0 0
@@ -74,7 +72,10 @@ class CpuListTest {
         PinnedThreads threads = server("none", list).newThreads("server", false);
         threads.newThread(() -> {});
 
-        assertThat(threads.nodeThreads()).singleElement().extracting(NodeThread::cpus).hasToString(expected);
+        assertThat(threads.nodeThreads())
+                .singleElement()
+                .extracting(NodeThread::cpus)
+                .hasToString(expected);
     }
 
     @ParameterizedTest

@@ -38,7 +38,8 @@ class CpuTopologyTest {
 
         CpuPlacement placement = CpuPlacement.choose("auto", "auto:4", ALL_64, topology);
 
-        assertThat(placement).isEqualTo(new CpuPlacement(OptionalInt.of(1), OptionalInt.of(3), 4, List.of(), List.of()));
+        assertThat(placement)
+                .isEqualTo(new CpuPlacement(OptionalInt.of(1), OptionalInt.of(3), 4, List.of(), List.of()));
         assertThat(placement.spareCpus(false, ALL_64, topology)).startsWith(5, 7, 9, 13, 17);
         assertThat(placement.spareCpus(true, ALL_64, topology)).startsWith(11, 15);
         assertThatThrownBy(() -> CpuPlacement.choose("auto", "auto:32", ALL_64, topology))

@@ -16,10 +16,10 @@ class SafepointLogTest {
     @Test
     void shouldReportAPauseOnTheClockOfNanoTime(@TempDir Path parent) throws Exception {
         String option = SafepointLog.jvmOption(Files.createDirectory(parent.resolve("a b:c")));
-        JvmCommand jvm = new JvmCommand(
-                "", System.getProperty("java.class.path"), "", List.of(option));
+        JvmCommand jvm = new JvmCommand("", System.getProperty("java.class.path"), "", List.of(option));
 
-        SystemCommandResult result = SystemCommand.run(jvm.processBuilder(SafepointLogTest.class, List.of()).command(), "");
+        SystemCommandResult result = SystemCommand.run(
+                jvm.processBuilder(SafepointLogTest.class, List.of()).command(), "");
 
         assertThat(result.isSuccess()).as(result.output()).isTrue();
         assertThat(jvm.portable().options()).as("the options of another host").isEmpty();

@@ -17,7 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LaunchPlanTest extends LaunchRoleContract {
 
     LaunchPlanTest() {
-        super("SERVER", ServerSettings.onOwnHost("auto", IdleMode.SPIN, "constant:1ms").arguments().toArray(String[]::new));
+        super(
+                "SERVER",
+                ServerSettings.onOwnHost("auto", IdleMode.SPIN, "constant:1ms")
+                        .arguments()
+                        .toArray(String[]::new));
     }
 
     @ParameterizedTest

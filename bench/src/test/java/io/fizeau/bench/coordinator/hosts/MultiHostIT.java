@@ -133,7 +133,8 @@ class MultiHostIT {
                         assertThat(notes.path("allowedCpus").asText()).isEqualTo(Integer.toString(cpus.get(0)));
                         assertThat(notes.path("serverAllowedCpus").asText()).isEqualTo(cpus.toString());
                     })
-                    .anySatisfy(notes -> assertThat(notes.path("serverCpu").asInt(-1)).isEqualTo(cpus.get(1)));
+                    .anySatisfy(notes ->
+                            assertThat(notes.path("serverCpu").asInt(-1)).isEqualTo(cpus.get(1)));
             assertThat(run.out()).doesNotContain("spinning threads");
         }
     }

@@ -73,7 +73,8 @@ class WrapperIT {
     void shouldStartClientAndServerOfEachVariantOnOneHost() throws Exception {
         wrapper("first");
         wrapper("second");
-        try (FizeauProcess run = FizeauProcess.start(directory, "run", experiment().toString(), "--skip-tck")) {
+        try (FizeauProcess run =
+                FizeauProcess.start(directory, "run", experiment().toString(), "--skip-tck")) {
             assertThat(run.exitStatus()).as(run.out() + run.err()).isZero();
         }
         assertThat(startedHere())
@@ -91,7 +92,8 @@ class WrapperIT {
     })
     void shouldStartEveryProcessOfTheJar(String selection, String server) throws Exception {
         List<String> command = new ArrayList<>(List.of(JAVA.toString(), "-Djmh.ignoreLock=true"));
-        command.addAll(List.of("-jar", "target/benchmarks.jar", "-jvm", wrapper("first").toString()));
+        command.addAll(List.of(
+                "-jar", "target/benchmarks.jar", "-jvm", wrapper("first").toString()));
         command.addAll(List.of((selection + " -f 1 " + SHORT).split(" ")));
         try (FizeauProcess run = FizeauProcess.start(directory, new ProcessBuilder(command))) {
             assertThat(run.exitStatus()).as(run.out() + run.err()).isZero();

@@ -58,10 +58,8 @@ public abstract class IncompressibleLoadContract {
         ConfiguredTransport transport = Transports.of(
                         Transports.installed().transports().values(), List.of(new CaptureLayer(capturedBytes)))
                 .resolve("inproc+capture");
-        try (ServerThread server = ServerThread.start(
-                        transport,
-                        transport.loopbackAddress(),
-                        ServerSettings.unpinned());
+        try (ServerThread server =
+                        ServerThread.start(transport, transport.loopbackAddress(), ServerSettings.unpinned());
                 Node node = transport.open(NodeContext.named("client", error -> {}))) {
             LoadSettings settings =
                     new LoadSettings(maxBytes, transport.guarantees(), IdleMode.YIELD, TIMEOUT_NS, workload);

@@ -47,7 +47,8 @@ final class LocalPlacement implements NodePlacement {
     @Override
     public Process inject(final int nodeId, final Process node, final NodeAction action, final Duration duration)
             throws IOException {
-        return start(new ProcessBuilder("sh", "-c", action.script(Long.toString(NamedJava.jvmOf(node).pid()), duration)));
+        return start(new ProcessBuilder(
+                "sh", "-c", action.script(Long.toString(NamedJava.jvmOf(node).pid()), duration)));
     }
 
     @Override
