@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param payloadFile the samples from which servers generate responses; one of {@code files}.
  * @param jvms the JVM of each variant. Each must start on every host.
  * @param transports the transports that servers are started for.
- * @param serverCpus the values of {@code serverCpu}, which the server's host must be able to provide.
+ * @param serverCpus the requested CPUs of the server, which the server's host must be able to provide.
  * @param outputDirectory the local directory for run folders.
  */
 public record HostsRequest(
