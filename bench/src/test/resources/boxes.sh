@@ -3,6 +3,7 @@
 #   boxes.sh start DIR COUNT   starts COUNT boxes
 #   boxes.sh stop DIR          stops all boxes
 #   boxes.sh cut DIR BOX       disconnects a box from the network
+#   boxes.sh firewall DIR BOX PORTS   makes a box admit only replies, ssh, and a range of TCP and UDP ports
 #   boxes.sh kill DIR BOX      kills all processes of a box
 #   boxes.sh pids DIR BOX      prints the command lines of a box's processes, except sshd
 #   boxes.sh slurm DIR COUNT   starts a Slurm cluster on the running boxes
@@ -121,6 +122,19 @@ EOF
         [ -z "$jobs" ]
         ;;
     cut) ip -n "$name-0" link set "veth$3" down ;;
+    firewall)
+        nsenter --net="/run/netns/$name-$3" nft -f - <<EOF
+table inet firewall {
+    chain input {
+        type filter hook input priority 0; policy drop;
+        ct state established,related accept
+        iif lo accept
+        tcp dport { 22, $4 } accept
+        udp dport $4 accept
+    }
+}
+EOF
+        ;;
     kill) ip netns pids "$name-$3" | xargs -r kill -9 || true ;;
     pids) ip netns pids "$name-$3" | xargs -r ps -o args= -p | grep -v sshd || true ;;
     stop)

@@ -16,8 +16,10 @@ import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.address.PortRange;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.AdmittedPorts;
 import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.CommonOptions;
@@ -145,10 +147,13 @@ public final class ServerThread implements BenchmarkServer {
         this.poller = new OwnerThread(
                 task -> threads.newThread(task, servingCpus, transport.transport()::newEventLoopThread));
         final ConnectionHandler handler = isPolledPerConnection ? withThreadPerConnection(echoHandler) : echoHandler;
-        this.process = transport.startProcess(
+        final PortRange ports = AdmittedPorts.range();
+        this.process = ports.listen(
                 bindAddress,
-                new NodeContext("server", threads, this::onProcessExit),
-                line -> ServerControlProtocol.log(ServerControlProtocol.PROCESS_OUTPUT + line));
+                free -> transport.startProcess(
+                        free,
+                        new NodeContext("server", threads, this::onProcessExit),
+                        line -> ServerControlProtocol.log(ServerControlProtocol.PROCESS_OUTPUT + line)));
         try {
             this.node = callAsOwner(() -> transport.open(new NodeContext("server", threads, this::onError)));
         } catch (final RuntimeException | Error e) {
@@ -159,7 +164,7 @@ public final class ServerThread implements BenchmarkServer {
         try {
             final Address address =
                     process.<Address>map(RunningProcess::address).orElse(bindAddress);
-            this.listener = callAsOwner(() -> node.listen(address, handler));
+            this.listener = ports.listen(address, free -> callAsOwner(() -> node.listen(free, handler)));
         } catch (final RuntimeException | Error e) {
             close();
             throw e;

@@ -88,6 +88,17 @@ public class Suite {
         return Topology.CLIENT_SERVER;
     }
 
+    /**
+     * Returns the most listening ports that a fork needs on one host. The planner rejects a smaller port range.
+     *
+     * @param transport the row's transport.
+     * @param serverHostCount the number of hosts other than the client's, at least 1.
+     */
+    public int portsPerHost(
+            final Map<String, String> params, final ConfiguredTransport transport, final int serverHostCount) {
+        return 1;
+    }
+
     /** Returns how the suite uses the emulated link. */
     public LinkUse linkUse() {
         return LinkUse.OPTIONAL;

@@ -4,6 +4,10 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -83,6 +87,50 @@ public record PortRange(int first, int last) {
                 }
             }
         }
+    }
+
+    /**
+     * Opens a listener at an address whose port 0 is replaced by the lowest port that is free for both TCP and UDP. If
+     * another process takes that port meanwhile, it tries the next. Any other address is used as it is.
+     *
+     * @param listener starts to listen at an address, or throws and releases what it has acquired.
+     * @return the listener's result.
+     * @throws TransportException if no port of the range is free.
+     */
+    public <T> T listen(final Address address, final Function<Address, T> listener) {
+        if (isAny() || !(address instanceof HostPort wildcard) || wildcard.port() != 0) {
+            return listener.apply(address);
+        }
+        try {
+            return bind(port -> listenIfFree(new HostPort(wildcard.host(), port), listener));
+        } catch (final IOException e) {
+            throw new TransportException(
+                    RecoveryAction.FAIL_BENCHMARK,
+                    "cannot bind a port of the range " + this + " at " + wildcard.host() + ": " + e.getMessage(),
+                    e);
+        }
+    }
+
+    private static <T> T listenIfFree(final HostPort address, final Function<Address, T> listener) throws IOException {
+        // A library may share a port by SO_REUSEADDR, or report a taken one in its own way.
+        requireFree(address.resolve());
+        try {
+            return listener.apply(address);
+        } catch (final RuntimeException e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof BindException taken) {
+                    throw taken;
+                }
+            }
+            requireFree(address.resolve());
+            throw e;
+        }
+    }
+
+    /** Binds an address briefly, for TCP and for UDP. Throws a {@link BindException} if its port is taken. */
+    public static void requireFree(final InetSocketAddress address) throws IOException {
+        new ServerSocket(address.getPort(), 1, address.getAddress()).close();
+        new DatagramSocket(address).close();
     }
 
     @Override

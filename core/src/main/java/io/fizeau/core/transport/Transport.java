@@ -103,6 +103,8 @@ public interface Transport {
      * Returns whether the server opens traffic towards a listening port of the client, so that the client's firewall must
      * admit it. The default is false: the server only answers on the client's connection or to its source port.
      *
+     * @implSpec A node must take every port that it opens for inbound traffic, other than that of {@link Node#listen}, from
+     *     {@link io.fizeau.core.host.AdmittedPorts#range()}.
      * @param settings values for {@link #options()} and the common options.
      */
     default boolean listensOnClient(final Settings settings) {

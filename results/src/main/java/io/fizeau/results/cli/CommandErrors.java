@@ -19,7 +19,7 @@ import picocli.CommandLine.RunLast;
 /** The error handling of all commands: one line on standard error, and an {@link ExitStatus}. Immutable. */
 public final class CommandErrors {
     /** The option of every command that prints the stack trace of an error. */
-    static final String DEBUG_OPTION = "--debug";
+    public static final String DEBUG_OPTION = "--debug";
 
     private static final int MAX_EDIT_DISTANCE = 2;
 

@@ -1,13 +1,18 @@
 package io.fizeau.transports.aeron;
 
 import io.aeron.Aeron;
+import io.aeron.ChannelUri;
 import io.aeron.Counter;
 import io.fizeau.core.address.Address;
+import io.fizeau.core.address.HostPort;
+import io.fizeau.core.address.PortRange;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.AdmittedPorts;
+import java.util.function.Function;
 import org.agrona.concurrent.status.CountersReader;
 
-/** Utilities for the exclusive use of a listen address, which Aeron does not enforce. */
+/** Utilities for the choice of a listen address, and for its exclusive use, which Aeron does not enforce. */
 final class AeronEndpoints {
     /** A counter type ID in the range reserved for applications. Fizeau measured the speed of light in 1849. */
     private static final int CLAIM_TYPE_ID = 1849;
@@ -33,6 +38,23 @@ final class AeronEndpoints {
     /** Returns whether a listener has claimed an address on this driver. */
     static boolean isClaimed(final Aeron aeron, final String channel, final int streamId) {
         return firstClaimRegistrationId(aeron.countersReader(), label(channel, streamId)) != Long.MAX_VALUE;
+    }
+
+    /**
+     * Opens a channel. If one of its parameters is an address with port 0, that port comes from {@link
+     * AdmittedPorts#range()}. Unlike a driver's wildcard port range, this also applies to an external driver, and skips the
+     * ports of other processes.
+     */
+    static <T> T openInPortRange(final String channel, final String parameter, final Function<String, T> opener) {
+        final PortRange ports = AdmittedPorts.range();
+        final ChannelUri uri = ChannelUri.parse(channel);
+        if (ports.isAny() || !uri.containsKey(parameter)) {
+            return opener.apply(channel);
+        }
+        return ports.listen(HostPort.parse(uri.get(parameter)), address -> {
+            uri.put(parameter, address.text());
+            return opener.apply(uri.toString());
+        });
     }
 
     private static String label(final String channel, final int streamId) {

@@ -1,5 +1,6 @@
 package io.fizeau.transports.aeron;
 
+import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
 import io.fizeau.core.transport.GroupSender;
 import io.fizeau.core.transport.SendStatus;
@@ -19,8 +20,10 @@ record AeronGroupSender(long id, AeronSender sender) implements GroupSender {
             final AeronNodeConfig config) {
         // Several senders can share a named multicast group, so the driver's own IDs would not be unique.
         final int streamId = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2, Integer.MAX_VALUE);
-        final ExclusivePublication publication = driverClient.aeron.addExclusivePublication(
-                driverClient.publicationChannel(channels.publication(listener)), streamId);
+        final ExclusivePublication publication = AeronEndpoints.openInPortRange(
+                driverClient.publicationChannel(channels.publication(listener)),
+                CommonContext.MDC_CONTROL_PARAM_NAME,
+                uri -> driverClient.aeron.addExclusivePublication(uri, streamId));
         driverClient.awaitBound(
                 publication.channel(), () -> channels.port(publication).isPresent(), publication::channelStatus);
         final long port = channels.port(publication).orElseThrow();

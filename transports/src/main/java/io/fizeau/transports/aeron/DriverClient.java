@@ -1,6 +1,7 @@
 package io.fizeau.transports.aeron;
 
 import io.aeron.Aeron;
+import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.Subscription;
@@ -203,8 +204,10 @@ final class DriverClient {
             final int streamId,
             final Consumer<Image> onImage,
             final Runnable onUnavailableImage) {
-        final Subscription subscription = aeron.addSubscription(
-                subscriptionChannel(channel), streamId, onImage::accept, image -> onUnavailableImage.run());
+        final Subscription subscription = AeronEndpoints.openInPortRange(
+                subscriptionChannel(channel),
+                CommonContext.ENDPOINT_PARAM_NAME,
+                uri -> aeron.addSubscription(uri, streamId, onImage::accept, image -> onUnavailableImage.run()));
         subscriptions.add(subscription);
         return subscription;
     }

@@ -48,11 +48,11 @@ public record JvmCommand(String java, String classPath, String plugins, List<Str
                     + "|-(agentpath:|XX:StartFlightRecording).*file(name)?=(?!.*%p).*");
 
     /**
-     * Options that the runner adds for the processes of one host: network emulation, time slices, workload files, the
+     * Options that the runner adds for the processes of one host: network emulation, ports, time slices, workload files, the
      * CDS archive, and the logs of GC pauses and of replaced libraries.
      */
     private static final Pattern PER_HOST_OPTIONS = Pattern.compile(
-            "-Dfizeau\\.(link|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds\\*=off"
+            "-Dfizeau\\.(link|ports|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds\\*=off"
                     + "|-Xlog:gc,gc\\+phases,safepoint:file=.*%p\\.gc\":.*|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
 
     private static final Pattern QUOTED_WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");

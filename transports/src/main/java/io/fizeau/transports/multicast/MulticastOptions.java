@@ -1,7 +1,10 @@
 package io.fizeau.transports.multicast;
 
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.address.PortRange;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
@@ -69,6 +72,14 @@ public record MulticastOptions(String interfaceText, HostPort group) {
         return Optional.of(new MulticastOptions(interfaceText, HostPort.parse(groupText)));
     }
 
+    /** Returns the group on a real network that a transport's spec names, if any. */
+    public static Optional<HostPort> namedGroup(final ConfiguredTransport transport) {
+        return transport.transport().options().contains(GROUP_ADDRESS)
+                        && !transport.settings().get(GROUP_ADDRESS).isEmpty()
+                ? Optional.of(HostPort.parse(transport.settings().get(GROUP_ADDRESS)))
+                : Optional.empty();
+    }
+
     /** Returns the networks on which the group may be used. */
     public GroupSupport support() {
         return interfaceText.isEmpty() ? GroupSupport.PRIVATE_NETWORK : GroupSupport.ANY_NETWORK;
@@ -101,10 +112,14 @@ public record MulticastOptions(String interfaceText, HostPort group) {
         return Routes.sourceAddress(listener);
     }
 
-    /** Returns the port of a new stream: the named one, or one that is free now. */
+    /** Returns the port of a new stream: the named one, the last of the process's port range, or one that is free now. */
     public int newPort() {
         if (group.port() != 0) {
             return group.port();
+        }
+        final PortRange ports = AdmittedPorts.range();
+        if (!ports.isAny()) {
+            return ports.last(); // the unicast ports of all hosts start at the other end
         }
         try (DatagramSocket socket = new DatagramSocket()) {
             return socket.getLocalPort();

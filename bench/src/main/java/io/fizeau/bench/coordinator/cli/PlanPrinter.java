@@ -336,6 +336,7 @@ final class PlanPrinter implements RunListener {
                                 .distinct()
                                 .reduce((first, second) -> first + ", " + second)
                                 .orElse(experiment.get(SERVER)))
+                + (experiment.ports().isAny() ? "" : "; ports " + experiment.ports())
                 + (manifest.isEmpty() ? "" : " on " + ControlCharacters.escape(RemoteManifest.hostName(manifest))));
         plan.rows()
                 .link()

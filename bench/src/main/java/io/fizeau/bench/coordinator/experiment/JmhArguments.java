@@ -46,7 +46,7 @@ public record JmhArguments(
      * The supported options, each of which takes one value. Any other option would either change the meaning of a
      * metric or have no effect.
      */
-    private static final List<String> SUPPORTED_OPTIONS = List.of(
+    public static final List<String> SUPPORTED_OPTIONS = List.of(
             "-p",
             "-i",
             "-r",

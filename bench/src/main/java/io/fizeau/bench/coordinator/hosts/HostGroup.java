@@ -10,6 +10,7 @@ import io.fizeau.bench.server.RoleRequest;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.AdmittedPorts;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.file.ScratchDirectory;
@@ -347,6 +348,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         request.payloadFile()
                 .ifPresent(file -> launcherArguments.add(
                         "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + path(target.host(), file)));
+        launcherArguments.addAll(AdmittedPorts.jvmOptions(request.ports()));
         launcherArguments.addAll(jvm.arguments());
         launcherArguments.add(main.mainClass().getName());
         launcherArguments.addAll(main.arguments());

@@ -38,7 +38,8 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
             CommonOptions.SENDS.name(),
             CommonOptions.BATCH_BYTES.name(),
             CommonOptions.THREADING.name(),
-            "connectTimeout");
+            "connectTimeout",
+            "driverThreading");
 
     /**
      * Checks a request, including its JVM options, and returns its command.

@@ -130,6 +130,7 @@ public final class SuitePlanner implements RowCatalog {
                 rows, skipped, transports.values().stream().anyMatch(ConfiguredTransport::isClientOnly));
         validation.checkScenarios(rows);
         rows.forEach(row -> validation.checkParams(row, registry.apply(row)));
+        PortValidation.check(experiment, request, rows, row -> SlicePlan.transport(row, registry));
 
         final Map<PlannedRow, JmhArguments> jmhByRow = jmhByRow(benchmarks, rows, experiment.get(DURATION));
         jmhByRow.replaceAll((row, arguments) -> SlicePlan.transport(row, registry)

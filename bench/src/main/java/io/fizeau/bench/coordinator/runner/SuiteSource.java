@@ -26,6 +26,7 @@ import io.fizeau.bench.coordinator.experiment.Presets;
 import io.fizeau.bench.coordinator.experiment.RequestHeaders;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
+import io.fizeau.bench.coordinator.hosts.ClientFiles;
 import io.fizeau.bench.coordinator.hosts.HostsRequest;
 import io.fizeau.bench.coordinator.hosts.MultiHostRun;
 import io.fizeau.bench.coordinator.plan.HostCapabilities;
@@ -46,6 +47,7 @@ import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.results.cli.CommandErrors;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -216,6 +218,12 @@ public final class SuiteSource implements BenchmarkSource {
                 transport.checkProcess();
             }
         }
+        if (context.dispatch().controlSocket().isPresent()) {
+            for (final Deployment deployment : deployments.values()) {
+                RemoteServerCheck.check(
+                        deployment, (SuitePlan) plan.rows(), SuiteTestbed.networkOptions(plan, context));
+            }
+        }
     }
 
     private PreparedVariant describe(final PlannedVariant variant, final SuitePlan rows) {
@@ -291,25 +299,32 @@ public final class SuiteSource implements BenchmarkSource {
                                     .map(row -> row.params().getOrDefault(CpuRequest.SERVER, CpuPlacement.AUTO))
                                     .toList(),
                     context.outputDirectory());
-            return MultiHostRun.run(request, context.settings(), storedYaml, host -> {
-                final Experiment onHost = experiment
-                        .dispatched()
-                        .mapVariants(variant -> variants.onHost(variant, host))
-                        .with(REPLAY, trace.map(host::path).map(Path::toString).orElse(""))
-                        .with(
-                                PAYLOAD,
-                                samples.map(host::path).map(Path::toString).stream()
-                                        .toList());
-                final List<String> arguments =
-                        new ArrayList<>(List.of(experiment.kind().command()));
-                variants.bundledPluginsOnHost(host).forEach(path -> arguments.add("--bundled-plugin=" + path));
-                if (context.shouldWait()) {
-                    arguments.add("--wait");
-                }
-                arguments.add(
-                        host.write("client.yaml", ExperimentYaml.write(onHost)).toString());
-                return arguments;
-            });
+            return MultiHostRun.run(
+                    request, context.settings(), storedYaml, host -> clientArguments(plan, samples, host));
         }
+    }
+
+    /** Writes the experiment of the client's host, and returns the command line that runs it there. */
+    List<String> clientArguments(final Plan plan, final Optional<Path> samples, final ClientFiles host) {
+        final Experiment experiment = plan.experiment();
+        final Optional<Path> trace =
+                ((SuitePlan) plan.rows()).workload().trace().map(TraceFile::path);
+        final Experiment onHost = experiment
+                .dispatched()
+                .mapVariants(variant -> variants.onHost(variant, host))
+                .with(REPLAY, trace.map(host::path).map(Path::toString).orElse(""))
+                .with(
+                        PAYLOAD,
+                        samples.map(host::path).map(Path::toString).stream().toList());
+        final List<String> arguments = new ArrayList<>(List.of(experiment.kind().command()));
+        variants.bundledPluginsOnHost(host).forEach(path -> arguments.add("--bundled-plugin=" + path));
+        if (context.shouldWait()) {
+            arguments.add("--wait");
+        }
+        if (context.settings().commandLine().contains(CommandErrors.DEBUG_OPTION)) {
+            arguments.add(CommandErrors.DEBUG_OPTION);
+        }
+        arguments.add(host.write("client.yaml", ExperimentYaml.write(onHost)).toString());
+        return arguments;
     }
 }

@@ -31,6 +31,7 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.core.host.AdmittedPorts;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Variant;
 import io.fizeau.transports.link.LinkControlServer;
@@ -90,9 +91,17 @@ final class SuiteTestbed implements Testbed {
     }
 
     private RunLink unimpairedLink() {
-        return new UnimpairedRunLink(context.dispatch().controlSocket().stream()
-                .map(socket -> "-D" + LinkControlServer.PROPERTY + '=' + socket)
-                .toList());
+        return new UnimpairedRunLink(networkOptions(plan, context));
+    }
+
+    /** Returns the JVM options that give a fork its port range, and the coordinator of a multi-host run. */
+    static List<String> networkOptions(final Plan plan, final RunContext context) {
+        final List<String> options =
+                new ArrayList<>(AdmittedPorts.jvmOptions(plan.experiment().ports()));
+        context.dispatch()
+                .controlSocket()
+                .ifPresent(socket -> options.add("-D" + LinkControlServer.PROPERTY + '=' + socket));
+        return options;
     }
 
     @Override

@@ -368,15 +368,18 @@ final class VariantSet {
 
     /**
      * Returns the JVMs that other hosts must allow: the JVM of each variant, and that JVM with the options that each
-     * plug-in benchmark declares.
+     * benchmark of a plug-in or of another build declares. Call {@link #buildRevisions} first.
      */
     List<RequestedJvm> jvms() {
         final List<RequestedJvm> jvms = new ArrayList<>();
         for (final PlannedVariant variant : all()) {
-            final ForkLaunch launch = launch(variant, Optional.empty());
+            final Optional<ExternalBuild> build = Optional.ofNullable(builds.get(variant.build()));
+            final ForkLaunch launch = launch(variant, build);
             jvms.add(new RequestedJvm(variant.java(), variant.jvmArgs()));
-            plugins(variant).stream()
-                    .flatMap(plugin -> plugin.benchmarks().keySet().stream())
+            Stream.concat(
+                            plugins(variant).stream().map(Plugin::benchmarks),
+                            build.map(ExternalBuild::benchmarks).stream())
+                    .flatMap(benchmarks -> benchmarks.keySet().stream())
                     .forEach(benchmark -> jvms.add(new RequestedJvm(variant.java(), launch.jvmArgs(benchmark))));
         }
         return jvms;

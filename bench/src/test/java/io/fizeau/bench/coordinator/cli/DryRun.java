@@ -37,6 +37,15 @@ public record DryRun(int status, String out, String err) {
         }
     }
 
+    /** Returns the long names of the options that a command's help lists. */
+    public static List<String> options(Path home, String command) {
+        LaunchSettings settings = new LaunchSettings(home, new Terminal(System.out, false, 120), List.of());
+        return FizeauCommand.commandLine(settings).getSubcommands().get(command).getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .map(option -> option.longestName())
+                .toList();
+    }
+
     public static DryRun of(Path home, String... arguments) {
         return of(home, List.of(arguments));
     }

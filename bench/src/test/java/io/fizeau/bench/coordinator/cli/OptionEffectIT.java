@@ -45,9 +45,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * For every suite and option, the plan changes or validation rejects the combination. Every option is accepted where the
  * docs say that it applies.
  */
-class OptionEffectIT {
+public class OptionEffectIT {
     /** A value of each key that differs from its default. */
-    private static final Map<String, String> VALUES = Map.ofEntries(
+    public static final Map<String, String> VALUES = Map.ofEntries(
             Map.entry("transports", "arq-selective?windowDatagrams=7"),
             Map.entry("sizes", "77"),
             Map.entry("url", "http://127.0.0.1:1/items"),
@@ -78,6 +78,7 @@ class OptionEffectIT {
             Map.entry("serverManifest", "MANIFEST"),
             Map.entry("hosts", "localhost,box2"),
             Map.entry("via", "srun"),
+            Map.entry("ports", "9000-9099"),
             Map.entry("slurm", "3"),
             Map.entry("nodes", "5"),
             Map.entry("sbatch", "--partition=net"),
@@ -132,17 +133,18 @@ class OptionEffectIT {
             Set.of("recovery", "competing", "blackout", "compression"));
 
     /** The other options without which an option is rejected. */
-    private static final Map<String, Map<String, String>> PREREQUISITES = Map.of(
-            "speed", Map.of("replay", "TRACE"),
-            "payload", Map.of("sizes", "77"),
-            "link", Map.of("impair", "delay=7ms", "transports", "udp"),
-            "pcap", Map.of("impair", "delay=7ms"),
-            "serverManifest", Map.of("server", "127.0.0.1:4000", "transports", "tcp-nio"),
-            "via", Map.of("hosts", "box1,box2"),
-            "nodes", Map.of("slurm", "3"),
-            "sbatch", Map.of("slurm", "3"),
-            "timeLimit", Map.of("against", "self"),
-            "spread", Map.of("replay", "TRACE"));
+    public static final Map<String, Map<String, String>> PREREQUISITES = Map.ofEntries(
+            Map.entry("ports", Map.of("hosts", "box1,box2")),
+            Map.entry("speed", Map.of("replay", "TRACE")),
+            Map.entry("payload", Map.of("sizes", "77")),
+            Map.entry("link", Map.of("impair", "delay=7ms", "transports", "udp")),
+            Map.entry("pcap", Map.of("impair", "delay=7ms")),
+            Map.entry("serverManifest", Map.of("server", "127.0.0.1:4000", "transports", "tcp-nio")),
+            Map.entry("via", Map.of("hosts", "box1,box2")),
+            Map.entry("nodes", Map.of("slurm", "3")),
+            Map.entry("sbatch", Map.of("slurm", "3")),
+            Map.entry("timeLimit", Map.of("against", "self")),
+            Map.entry("spread", Map.of("replay", "TRACE")));
 
     /** Options that must show in every row, because the whole run is labelled with them. */
     private static final Map<String, String> IN_EVERY_ROW =
@@ -152,7 +154,7 @@ class OptionEffectIT {
     private static final Map<String, String> IN_SOME_ROW =
             Map.of("transports", "windowDatagrams=7", "sizes", "77 B", "rates", "333/s", "plugin", "plugged");
 
-    private static final Set<String> SERVER_KEYS = Set.of(
+    public static final Set<String> SERVER_KEYS = Set.of(
             "url",
             "header",
             "method",
@@ -285,6 +287,11 @@ class OptionEffectIT {
     }
 
     private String withFile(String value) throws IOException {
+        return withFile(home, value);
+    }
+
+    /** Returns a sample value, and creates the file if it stands for one. */
+    public static String withFile(Path home, String value) throws IOException {
         return switch (value) {
             case "PLUGIN" -> PluginJar.of(home, PluginJar.Plugged.class).toString();
             case "TRACE" ->

@@ -31,7 +31,7 @@ public final class PluginJar {
 
     private PluginJar() {}
 
-    static Path of(Path directory, Class<? extends Transport> transport) throws IOException {
+    public static Path of(Path directory, Class<? extends Transport> transport) throws IOException {
         return write(directory.resolve(transport.getSimpleName() + ".jar"), transport, SERVICE);
     }
 

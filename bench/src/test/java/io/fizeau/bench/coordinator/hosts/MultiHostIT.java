@@ -75,6 +75,47 @@ class MultiHostIT {
         }
     }
 
+    @Test
+    void shouldPassFirewallsThatAdmitOnlyThePortRange() throws Exception {
+        try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
+            hosts.admitOnly("9000-9003");
+            FizeauProcess run = hosts.fizeau(
+                    "run --hosts box1,box2 --ports 9000-9003 --rounds 1 --transports tcp-nio,aeron-udp",
+                    SHORT_RUN.subList(2, SHORT_RUN.size()),
+                    "-r",
+                    "100ms");
+
+            assertThat(run.exitStatus()).as(run.out()).isZero();
+            assertThat(hosts.forkNotes())
+                    .hasSize(2)
+                    .allSatisfy(notes -> assertThat(notes.get("serverJvmArgs")).isEqualTo(notes.get("clientJvmArgs")));
+        }
+    }
+
+    /** Only the client's host has these keys. The JVM replaces the other option with the content of its file. */
+    @ParameterizedTest
+    @CsvSource({
+        "--java HOME --transports tls-nio?keys=DIR/keys, is not trusted",
+        "--transports tcp-nio --jvm-args=-XX:VMOptionsFile=SHARED, rejected JVM option -Dexpanded=true"
+    })
+    void shouldRejectAnOptionThatFailsOnTheServerBeforeTheFirstFork(
+            String options, String reason, @TempDir Path directory) throws Exception {
+        try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
+            Path shared = hosts.share(Files.writeString(directory.resolve("options"), "-Dexpanded=true"));
+            FizeauProcess run = hosts.fizeau(
+                    "run --hosts localhost,box1 "
+                            + options.replace("HOME", System.getProperty("java.home"))
+                                    .replace("DIR", directory.toString())
+                                    .replace("SHARED", shared.toString()),
+                    SHORT_RUN.subList(2, SHORT_RUN.size()));
+
+            assertThat(run.exitStatus()).as(run.out()).isEqualTo(2);
+            assertThat(run.out()).contains("does not work between the hosts", reason);
+            assertThat(hosts.out()).doesNotExist();
+            hosts.awaitNoProcesses();
+        }
+    }
+
     /** Each host has its own /tmp. The server fails the fork if it does not have the samples for its responses. */
     @Test
     void shouldCopyTheTraceAndTheSamplesToHostsThatLackThem(@TempDir Path directory) throws Exception {

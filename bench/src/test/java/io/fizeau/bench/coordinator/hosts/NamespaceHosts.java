@@ -70,6 +70,15 @@ public final class NamespaceHosts implements AutoCloseable {
         return hosts;
     }
 
+    /** Gives each box a stateful firewall that admits only ssh and a range of TCP and UDP ports. */
+    public void admitOnly(String ports) {
+        assumeTrue(sh("command -v nft") == 0, "needs nftables");
+        for (int box = 1; box <= count; box++) {
+            assertThat(sh("sh " + SCRIPT + " firewall " + directory + ' ' + box + ' ' + ports))
+                    .isZero();
+        }
+    }
+
     /** Copies a file to where all hosts can read it. */
     public Path share(Path file) throws IOException {
         return Files.copy(file, directory.resolve(file.getFileName()));

@@ -5,6 +5,8 @@ import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
 import io.fizeau.bench.suite.Topology;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
@@ -15,6 +17,7 @@ import io.fizeau.results.suite.SuiteDescriptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The suites {@code balancing} and {@code caching}. */
 @AutoService(SuiteProvider.class)
@@ -89,6 +92,19 @@ public final class BalancingSuites implements SuiteProvider {
         @Override
         public Topology topology() {
             return Topology.SERVER_POOL;
+        }
+
+        @Override
+        public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
+            return transport.guarantees().has(Guarantee.DUPLEX)
+                    ? requireReliable(transport)
+                    : Optional.of("a duplex transport");
+        }
+
+        @Override
+        public int portsPerHost(
+                final Map<String, String> params, final ConfiguredTransport transport, final int serverHostCount) {
+            return (LoadBalancingSettings.of(params, 0).serverCount() + serverHostCount - 1) / serverHostCount;
         }
 
         @Override

@@ -5,7 +5,9 @@ import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
 import io.fizeau.bench.suite.Topology;
+import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.suite.ChartMetric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteChart;
@@ -89,6 +91,17 @@ public final class ConsensusSuites implements SuiteProvider {
         @Override
         public Topology topology() {
             return Topology.CLUSTER;
+        }
+
+        /** A node is also a client of the other nodes. */
+        @Override
+        public int portsPerHost(
+                final Map<String, String> params, final ConfiguredTransport transport, final int serverHostCount) {
+            final int nodesPerHost =
+                    (ClusterParams.setup(params).config().nodeCount() + serverHostCount - 1) / serverHostCount;
+            return nodesPerHost
+                    * (ConfiguredCluster.require(transport).protocol().portsPerNode()
+                            + (transport.listensOnClient() ? 1 : 0));
         }
 
         @Override

@@ -11,9 +11,30 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("hosts")
 class ClusterHostsIT {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aeron-udp+raft", "aeron-udp+aeron-cluster --plugin PLUGINS/aeron-cluster/target/plugin"})
+    void shouldRestartANodeBehindFirewallsThatAdmitOnlyThePortRange(String transport) throws Exception {
+        try (NamespaceHosts hosts = NamespaceHosts.start(3, "")) {
+            hosts.admitOnly("9000-9019");
+            FizeauProcess run = hosts.fizeau(
+                    "run --hosts box1,box2,box3 --ports 9000-9019 --rounds 1 --skip-tck --suites failover --transports "
+                            + transport.replace(
+                                    "PLUGINS",
+                                    Path.of("../transports/plugins")
+                                            .toAbsolutePath()
+                                            .toString()),
+                    List.of("--", "-wi", "0", "-i", "1", "-r", "100ms", "-p", "fault=leader-killed"));
+
+            assertThat(run.exitStatus()).as(run.out()).isZero();
+            assertThat(hosts.forkNotes()).hasSize(1);
+        }
+    }
 
     @Test
     void shouldKillAndStopNodesOnSeparateHostsAndRedactEveryFile() throws Exception {

@@ -3,7 +3,9 @@ package io.fizeau.plugins.aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.address.PortRange;
 import io.fizeau.core.cluster.ClusterContext;
+import io.fizeau.core.host.AdmittedPorts;
 import io.fizeau.transports.aeron.DriverDirectories;
 import io.fizeau.transports.aeron.DriverDirectory;
 import java.net.InetAddress;
@@ -26,6 +28,7 @@ final class ClusterDriver implements AutoCloseable {
 
     ClusterDriver(final ClusterContext context) {
         final long electionTimeoutNs = context.config().electionTimeoutNs();
+        final PortRange ports = AdmittedPorts.range();
         try {
             this.driver = directory.launch(new MediaDriver.Context()
                     .threadingMode(ThreadingMode.SHARED)
@@ -36,6 +39,7 @@ final class ClusterDriver implements AutoCloseable {
                     .termBufferSparseFile(true)
                     .publicationTermBufferLength(TERM_BYTES)
                     .ipcTermBufferLength(TERM_BYTES)
+                    .receiverPortManager(ports.isAny() ? null : new RangePortManager(ports, context))
                     .nameResolver((name, parameter, isReResolution) -> resolve(context, name)));
         } catch (final RuntimeException e) {
             directory.close();
@@ -48,7 +52,7 @@ final class ClusterDriver implements AutoCloseable {
         return HOST_PREFIX + processId;
     }
 
-    /** Returns a channel with an ephemeral port of this process. */
+    /** Returns a channel with a port of this process that the driver selects. */
     static String ephemeralChannel(final ClusterContext context) {
         return "aeron:udp?endpoint=" + hostName(context.selfId()) + ":0";
     }

@@ -27,6 +27,7 @@ import io.fizeau.transports.aeron.DriverDirectories;
 import io.fizeau.transports.link.ImpairedHop;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.multicast.MulticastOptions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -118,6 +119,20 @@ public final class FanOutSuite extends Suite {
     @Override
     public boolean usesGroupSend() {
         return true;
+    }
+
+    /** The publisher has one port. The subscribers share it, or the port of a multicast group, or each has its own. */
+    @Override
+    public int portsPerHost(
+            final Map<String, String> params, final ConfiguredTransport transport, final int serverHostCount) {
+        if (MulticastOptions.namedGroup(transport).isPresent()) {
+            return 2;
+        }
+        final FanOutParams fanOut = FanOutParams.of(params);
+        final boolean hasPortPerSubscriber = transport.listensOnClient()
+                && (fanOut.hasDriverPerSubscriber(transport)
+                        || transport.groupSupport().isSupported());
+        return 1 + (hasPortPerSubscriber ? fanOut.subscribers() + (fanOut.slow().isPresent() ? 1 : 0) : 0);
     }
 
     @Override
