@@ -34,6 +34,9 @@ public final class RunParts {
 
     private static final Pattern PART_MANIFEST = Pattern.compile("(parts/(\\d{1,9})/[^/]+/)manifest\\.json");
 
+    /** Describes the host of a part's server. */
+    private static final Pattern HOST_MANIFEST = Pattern.compile("parts/\\d{1,9}/[^/]+/remote/manifest\\.json");
+
     /** Optional stopping biases confidence intervals. */
     private static final ForkFinding UNFINISHED = new ForkFinding(
             "PART_INCOMPLETE", ForkImpact.DISTORTION, "part incomplete", "its Slurm part has not finished");
@@ -66,7 +69,8 @@ public final class RunParts {
             final Matcher matcher = PART_MANIFEST.matcher(file.name());
             if (matcher.matches()) {
                 readPart(file, Integer.parseInt(matcher.group(2)), matcher.group(1));
-            } else if (file.fileName().equals(MANIFEST)) {
+            } else if (file.fileName().equals(MANIFEST)
+                    && !HOST_MANIFEST.matcher(file.name()).matches()) {
                 files.ignored().add(file.name(), "not in parts/NUMBER/RUN");
             }
         }

@@ -64,6 +64,19 @@ class RunPartsTest {
     }
 
     @Test
+    void shouldWarnAboutAMisplacedRunButNotAboutTheManifestOfAServersHost() throws IOException {
+        writePart(0, true);
+        for (String directory : List.of("parts/0/20260101T000000Z-run/remote", "parts/misplaced")) {
+            Files.writeString(Files.createDirectories(run.resolve(directory)).resolve("manifest.json"), "{}");
+        }
+        RunFiles files = RunFiles.open(run);
+
+        assertThat(new RunParts(files).startedCount()).isEqualTo(1);
+        assertThat(files.ignored().lines())
+                .containsExactly("ignored parts/misplaced/manifest.json (not in parts/NUMBER/RUN)");
+    }
+
+    @Test
     void shouldReportIncompleteParts() throws IOException {
         writePart(0, true);
         writePart(1, false);

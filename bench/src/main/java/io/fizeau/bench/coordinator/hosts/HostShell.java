@@ -45,6 +45,8 @@ final class HostShell implements AutoCloseable {
     /** Without an explicit CPU count, a Slurm job step gets one CPU. */
     private static final String NODE_CPUS_VARIABLE = "SLURM_CPUS_ON_NODE";
 
+    private static final String NODE_NAME_VARIABLE = "SLURMD_NODENAME";
+
     private static final int CLOSE_TIMEOUT_S = 5;
 
     private static final int MAX_OUTPUT_BYTES = 1 << 20;
@@ -119,7 +121,13 @@ final class HostShell implements AutoCloseable {
     }
 
     boolean isLocal() {
-        return name.equals(LOCALHOST);
+        return isLocal(name, launcher);
+    }
+
+    /** Returns whether a name selects this host. Inside a Slurm job, the name of this node does too. */
+    static boolean isLocal(final String name, final RemoteLauncher launcher) {
+        return name.equals(LOCALHOST)
+                || (launcher == RemoteLauncher.SRUN && name.equals(System.getenv(NODE_NAME_VARIABLE)));
     }
 
     boolean isSsh() {

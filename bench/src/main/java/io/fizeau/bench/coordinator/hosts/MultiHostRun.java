@@ -55,9 +55,9 @@ public final class MultiHostRun {
             final String experiment,
             final Function<ClientFiles, List<String>> command) {
         final List<String> names = request.hosts();
-        if (request.usesSlurm() && !names.get(0).split("=", 2)[0].equals(HostShell.LOCALHOST)) {
+        if (request.usesSlurm() && !HostShell.isLocal(names.get(0).split("=", 2)[0], RemoteLauncher.SRUN)) {
             throw TransportException.badRequest(
-                    "--via srun runs the client on this node: start --hosts with localhost");
+                    "--via srun runs the client on this node: start --hosts with localhost or $SLURMD_NODENAME");
         }
         if (request.transports().isEmpty()) {
             throw TransportException.badRequest("--hosts requires a network transport, such as --transports tcp-nio");

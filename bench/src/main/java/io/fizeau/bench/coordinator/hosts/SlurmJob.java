@@ -47,7 +47,7 @@ public record SlurmJob(
 
     /** Makes the node that runs the script the client, and the part's other nodes the servers. */
     private static final String HOSTS_OPTIONS =
-            "--hosts \"localhost,$(scontrol show hostnames \"$SLURM_JOB_NODELIST\" | grep -vx \"$SLURMD_NODENAME\" | paste -sd,)\" --via srun";
+            "--hosts \"$SLURMD_NODENAME,$(scontrol show hostnames \"$SLURM_JOB_NODELIST\" | grep -vx \"$SLURMD_NODENAME\" | paste -sd,)\" --via srun";
 
     /** A single long option whose value the user has not quoted. */
     private static final Pattern OPTION_TO_QUOTE = Pattern.compile("(--[\\w-]+=)(?![\"']|.* --?\\w)(.+)");

@@ -51,6 +51,9 @@ class SlurmIT {
             String logs = hosts.jobLogs();
             FizeauProcess progress = hosts.fizeau("show --progress", List.of(run.toString()));
             assertThat(progress.exitStatus()).as(progress.out() + logs).isZero();
+            FizeauProcess shown = hosts.fizeau("show", List.of(run.toString()));
+            assertThat(shown.exitStatus()).as(shown.out()).isZero();
+            assertThat(shown.out()).containsPattern("client box[13]").doesNotContain("localhost", "ignored");
             JsonNode manifest = RunReader.manifestJson(RunFiles.open(run));
             assertThat(manifest.path("complete").asBoolean()).isTrue();
             assertThat(RunReader.read(run).rows())
