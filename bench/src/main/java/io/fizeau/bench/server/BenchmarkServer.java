@@ -50,6 +50,11 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
         return pid().stream().boxed().collect(Collectors.toSet());
     }
 
+    /** Returns the other host on which this run has started the server; empty for any other server. */
+    default Optional<ServerHost> remoteHost() {
+        return Optional.empty();
+    }
+
     /** Returns the CPU time so far of the processes that a server on another host has started, or NaN if it is unknown; 0 for any other server. May block. */
     default double remoteChildCpuNs() {
         return 0;
@@ -74,12 +79,12 @@ public interface BenchmarkServer extends PeerMonitor, AutoCloseable {
         return false;
     }
 
-    /** Returns the serving thread's stalls since the previous call, or empty if it does not detect them. May block. */
+    /** Returns the serving thread's stalls since the previous call, by its host's clock, or empty if it does not detect them. May block. */
     default Optional<StallLog> drainStalls() {
         return Optional.empty();
     }
 
-    /** Returns the pauses of the server process since the previous call; none without a separate process. May block. */
+    /** Returns the pauses of the server process since the previous call, by its host's clock; none without a separate process. May block. */
     default Safepoints drainSafepoints() {
         return Safepoints.NONE;
     }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.counters.NamespaceCounters;
 import io.fizeau.bench.common.host.ChildProcessCpu;
 import io.fizeau.bench.common.host.HeapWarmUp;
 import io.fizeau.bench.common.host.JvmManifest;
@@ -47,6 +48,13 @@ public final class ServerControlProtocol {
     static final String STALLS = "stalls";
     static final String SAFEPOINTS = "safepoints";
     static final String CHILD_CPU = "child-cpu";
+    static final String HAS_CHILDREN = "has-children";
+    static final String CLOCK = "clock";
+    static final String TRAFFIC = "traffic";
+    static final String TRAFFIC_AND_SOCKETS = "traffic-and-sockets";
+    static final String TRAFFIC_CLEAR = "traffic-clear";
+    static final String TRAFFIC_RESUME = "traffic-resume";
+    static final String TRAFFIC_PAUSE = "traffic-pause";
     static final String NOTES = "notes";
     static final String POLL_MODE = "poll-mode=";
     static final String OBSERVE_HEAP = "observe-heap";
@@ -89,9 +97,11 @@ public final class ServerControlProtocol {
         writeLine(out, READY);
         final HeapWarmUp heap = new HeapWarmUp();
         final BufferedReader reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
-        for (String command = reader.readLine(); command != null; command = reader.readLine()) {
-            if (!command.isEmpty()) { // an empty line is a heartbeat of a remote parent
-                writeLine(out, command + ' ' + respond(command, server, heap, profiler));
+        try (NamespaceCounters namespace = new NamespaceCounters()) {
+            for (String command = reader.readLine(); command != null; command = reader.readLine()) {
+                if (!command.isEmpty()) { // an empty line is a heartbeat of a remote parent
+                    writeLine(out, command + ' ' + respond(command, server, heap, namespace, profiler));
+                }
             }
         }
     }
@@ -100,6 +110,7 @@ public final class ServerControlProtocol {
             final String command,
             final BenchmarkServer server,
             final HeapWarmUp heap,
+            final NamespaceCounters namespace,
             final Optional<ProcessProfiler> profiler) {
         if (command.startsWith(POLL_MODE)) {
             server.setPollMode(PollMode.valueOf(command.substring(POLL_MODE.length())));
@@ -110,6 +121,19 @@ public final class ServerControlProtocol {
             case PAUSES -> JvmPauses.read().format();
             case CHILD_CPU ->
                 Double.toString(ChildProcessCpu.scan(Set.of(), List.of()).totalNs());
+            case HAS_CHILDREN ->
+                Boolean.toString(ProcessHandle.current().children().findAny().isPresent());
+            case CLOCK -> Long.toString(System.nanoTime());
+            case TRAFFIC, TRAFFIC_AND_SOCKETS ->
+                HostTrafficLine.read(namespace, server.address(), command.equals(TRAFFIC_AND_SOCKETS));
+            case TRAFFIC_CLEAR -> {
+                namespace.clear();
+                yield "";
+            }
+            case TRAFFIC_RESUME, TRAFFIC_PAUSE -> {
+                namespace.setRunning(command.equals(TRAFFIC_RESUME));
+                yield "";
+            }
             case NOTES -> JsonLine.format(Note.encode(server.notes()));
             case MANIFEST -> JsonLine.format(JvmManifest.read());
             case COUNTERS -> CounterLine.format(DatagramCounterSource.processTotals());

@@ -1,5 +1,6 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.counters.HostTraffic;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.pin.PinnedThreads;
@@ -162,6 +163,11 @@ public final class ServerProcess implements BenchmarkServer {
     }
 
     @Override
+    public Optional<ServerHost> remoteHost() {
+        return linkClient.map(any -> new RemoteHost());
+    }
+
+    @Override
     public synchronized Optional<ServerStatistics> statistics() {
         return request(ServerControlProtocol.STATS).map(ServerStatistics::parse);
     }
@@ -244,11 +250,7 @@ public final class ServerProcess implements BenchmarkServer {
 
     private Optional<String> request(final String command, final long timeoutMs) {
         responses.clear();
-        try {
-            commandWriter.write(command + '\n');
-            commandWriter.flush();
-        } catch (final IOException e) {
-            // The process has exited. Callers detect this through isAlive().
+        if (!send(command)) {
             return Optional.empty();
         }
         String response;
@@ -256,6 +258,18 @@ public final class ServerProcess implements BenchmarkServer {
             response = pollResponse(timeoutMs);
         } while (response != null && !response.startsWith(command + ' '));
         return Optional.ofNullable(response).map(line -> line.substring(command.length() + 1));
+    }
+
+    /** Sends a command without awaiting its response. Returns false if the process has exited. */
+    private boolean send(final String command) {
+        try {
+            commandWriter.write(command + '\n');
+            commandWriter.flush();
+            return true;
+        } catch (final IOException e) {
+            // Callers detect this through isAlive().
+            return false;
+        }
     }
 
     @Override
@@ -380,5 +394,54 @@ public final class ServerProcess implements BenchmarkServer {
                     }
                 })
                 .start();
+    }
+
+    private final class RemoteHost implements ServerHost {
+        @Override
+        public void clearSlices() {
+            tell(ServerControlProtocol.TRAFFIC_CLEAR);
+        }
+
+        @Override
+        public void setRunning(final boolean shouldRun) {
+            if (shouldRun) {
+                // The host's work, and that for its response, must not delay the first messages.
+                ask(ServerControlProtocol.TRAFFIC_RESUME);
+            } else {
+                tell(ServerControlProtocol.TRAFFIC_PAUSE);
+            }
+        }
+
+        @Override
+        public HostTraffic traffic(final boolean shouldListSockets) {
+            return ask(shouldListSockets ? ServerControlProtocol.TRAFFIC_AND_SOCKETS : ServerControlProtocol.TRAFFIC)
+                    .map(HostTrafficLine::parse)
+                    .orElseGet(() -> HostTraffic.unavailable("the server process did not respond"));
+        }
+
+        @Override
+        public OptionalLong nanoTime() {
+            final Optional<String> response = ask(ServerControlProtocol.CLOCK);
+            return response.isPresent() ? OptionalLong.of(Long.parseLong(response.get())) : OptionalLong.empty();
+        }
+
+        @Override
+        public boolean hasChildProcesses() {
+            return ask(ServerControlProtocol.HAS_CHILDREN)
+                    .map(Boolean::parseBoolean)
+                    .orElse(true);
+        }
+
+        private void tell(final String command) {
+            synchronized (ServerProcess.this) {
+                send(command);
+            }
+        }
+
+        private Optional<String> ask(final String command) {
+            synchronized (ServerProcess.this) {
+                return request(command);
+            }
+        }
     }
 }

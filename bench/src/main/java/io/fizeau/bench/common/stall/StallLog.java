@@ -5,7 +5,7 @@ import java.util.stream.LongStream;
 
 /**
  * The disjoint intervals in which at least one measuring thread was stalled or paused. Times are {@link System#nanoTime()} values,
- * which the processes of a Linux host share. Immutable.
+ * which the processes of a Linux host share; {@link ClockOffset} relates those of two hosts. Immutable.
  */
 public final class StallLog {
     private final long[] startsNs;
@@ -70,6 +70,17 @@ public final class StallLog {
             intervals[2 * i + 1] = endsNs[i];
         }
         return intervals;
+    }
+
+    /** Returns whether the log has no interval. */
+    public boolean isEmpty() {
+        return size == 0;
+    }
+
+    /** Converts a log to this host's clock, given how far the clock that recorded it is ahead. */
+    public StallLog minus(final long offsetNs) {
+        return new StallLog(
+                Arrays.stream(intervalsNs()).map(timeNs -> timeNs - offsetNs).toArray());
     }
 
     /** Returns the parts of the stalls that lie outside the intervals of another log. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.server.RemoteCommand;
 import io.fizeau.bench.server.RoleRequest;
@@ -349,6 +350,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
                 .ifPresent(file -> launcherArguments.add(
                         "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + path(target.host(), file)));
         launcherArguments.addAll(AdmittedPorts.jvmOptions(request.ports()));
+        launcherArguments.add(SafepointLog.jvmOption(Path.of(target.host().workDirectory())));
         launcherArguments.addAll(jvm.arguments());
         launcherArguments.add(main.mainClass().getName());
         launcherArguments.addAll(main.arguments());

@@ -10,7 +10,7 @@ import java.util.List;
  * @param retransmissions the TCP segments or Aeron frames that client and server retransmitted.
  * @param spuriousRetransmissions the spurious retransmissions, as reported by the receiver (D-SACK for TCP).
  * @param naks the NAKs that the client sent.
- * @param wireBytes the bytes transmitted by the network device in both directions.
+ * @param wireBytes the IP bytes that the network devices transmitted in both directions.
  * @param packets the packets that carried them.
  * @param socketDrops the datagrams that found a receive buffer full.
  * @param windowStalls how often an Aeron sender of either side reached the limit that its receiver had granted.

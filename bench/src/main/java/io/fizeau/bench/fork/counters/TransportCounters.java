@@ -1,23 +1,33 @@
 package io.fizeau.bench.fork.counters;
 
+import static io.fizeau.bench.fork.counters.CounterEndpoints.host;
+import static io.fizeau.bench.fork.counters.CounterEndpoints.port;
+
+import io.fizeau.bench.common.counters.AeronDriverCounters;
+import io.fizeau.bench.common.counters.CounterSet;
+import io.fizeau.bench.common.counters.HostTraffic;
+import io.fizeau.bench.common.counters.KernelTcpCounters;
+import io.fizeau.bench.common.counters.NamespaceCounters;
+import io.fizeau.bench.common.counters.SocketTable;
+import io.fizeau.bench.common.counters.TcpInfo;
 import io.fizeau.bench.jmh.SecondaryMetric;
+import io.fizeau.bench.server.ServerHost;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +35,10 @@ import org.jspecify.annotations.Nullable;
  * Collects the protocol counters of a transport over an interval, as metrics: {@code tcp:*} and {@code tcpinfo.*} for
  * kernel TCP, {@code aeron.*} for Aeron, {@code datagrams.*} for the built-in datagram protocols, {@code transport:*} for
  * those that a connection declares, and
- * {@code wire:bytes} for all. Counters that the platform lacks are omitted; {@link #notes()} gives the reason. Not
- * thread-safe.
+ * {@code wire:bytes} for all. Counters that the platform lacks are omitted; {@link #notes()} gives the reason.
+ *
+ * <p>A server in another network namespace adds the counters of its host, so that each count covers both sides, as it does
+ * on one host. Not thread-safe.
  */
 public final class TransportCounters implements AutoCloseable {
     private static final String LOOPBACK = "lo";
@@ -37,8 +49,11 @@ public final class TransportCounters implements AutoCloseable {
 
     private static final CounterSet NO_COUNTERS = CounterSet.unavailable("this protocol has no per-process counters");
 
+    private static final HostTraffic EXTERNAL = HostTraffic.unavailable("the server is external");
+
     private final HostFiles files = HostFiles.ofThisHost();
     private final CounterEndpoints endpoints;
+    private final Optional<InetAddress> serverOutsideNamespace;
     private final NamespaceCounters namespace = new NamespaceCounters();
     private final AtomicInteger connectionCount = new AtomicInteger();
     private volatile @Nullable Connection firstConnection; // written by the connecting thread
@@ -47,11 +62,13 @@ public final class TransportCounters implements AutoCloseable {
     private CounterSet clientAtStart = NO_COUNTERS;
     private CounterSet serverAtStart = NO_COUNTERS;
     private CounterSet declaredAtStart = NO_COUNTERS;
-    private SocketTable socketsAtStart = SocketTable.unavailable("counting has not started");
+    private SocketTable socketsAtStart = SocketTable.NOT_LISTED;
+    private SocketTable serverSocketsAtStart = SocketTable.NOT_LISTED;
 
     /** Creates a collector for the given endpoints. */
     public TransportCounters(final CounterEndpoints endpoints) {
         this.endpoints = endpoints;
+        this.serverOutsideNamespace = endpoints.serverOutsideNamespace();
     }
 
     /** Returns the transport's wire protocol. */
@@ -79,18 +96,24 @@ public final class TransportCounters implements AutoCloseable {
     /** Takes the initial snapshot of the connection's counters. Blocks for a few milliseconds. */
     public void begin() {
         socketsAtStart = readSockets();
+        final HostTraffic serverHost = readServerHost(shouldListSockets());
+        serverSocketsAtStart = serverSockets(socketsAtStart, serverHost);
         clientAtStart = readClientCounters();
-        serverAtStart = readServerCounters();
+        serverAtStart = readServerCounters(serverHost);
         declaredAtStart = readDeclaredCounters();
     }
 
     /** Discards the slices so far. */
     public void clearSlices() {
         namespace.clear();
+        endpoints.serverHost().ifPresent(ServerHost::clearSlices);
     }
 
-    /** Starts or ends a time slice, or an unsliced iteration.  */
+    /** Starts or ends a time slice, or an unsliced iteration. With a server on another host, a start blocks for a round trip. */
     public void setRunning(final boolean shouldRun) {
+        if (endpoints.serverHost().isPresent()) {
+            endpoints.serverHost().get().setRunning(shouldRun);
+        }
         namespace.setRunning(shouldRun);
     }
 
@@ -99,10 +122,23 @@ public final class TransportCounters implements AutoCloseable {
         namespace.close();
     }
 
+    private boolean shouldListSockets() {
+        return protocol() == WireProtocol.TCP && connectionCount() <= MAX_LISTED_CONNECTIONS;
+    }
+
     private SocketTable readSockets() {
-        return protocol() == WireProtocol.TCP && connectionCount() <= MAX_LISTED_CONNECTIONS
-                ? SocketTable.read()
-                : SocketTable.unavailable("the sockets are not listed");
+        return shouldListSockets() ? SocketTable.read() : SocketTable.NOT_LISTED;
+    }
+
+    private HostTraffic readServerHost(final boolean shouldListSockets) {
+        return endpoints
+                .serverHost()
+                .map(host -> host.traffic(shouldListSockets))
+                .orElse(EXTERNAL);
+    }
+
+    private SocketTable serverSockets(final SocketTable ofThisNamespace, final HostTraffic serverHost) {
+        return serverOutsideNamespace.isPresent() ? serverHost.sockets() : ofThisNamespace;
     }
 
     private CounterSet readDeclaredCounters() {
@@ -113,11 +149,17 @@ public final class TransportCounters implements AutoCloseable {
     /** Returns the deltas since {@link #begin()}. Blocks for a few milliseconds. */
     public ProtocolCounts end() {
         final SocketTable sockets = readSockets();
-        final CounterSet tcp = protocol() == WireProtocol.TCP ? namespace.tcp() : NO_COUNTERS;
         final CounterSet client = readClientCounters().since(clientAtStart);
-        final CounterSet server = readServerCounters().since(serverAtStart);
+        final HostTraffic serverHost = readServerHost(shouldListSockets());
+        final SocketTable serverSockets = serverSockets(sockets, serverHost);
+        final CounterSet tcp =
+                protocol() == WireProtocol.TCP ? ofKnownHosts(namespace.tcp(), serverHost.tcp()) : NO_COUNTERS;
+        final CounterSet server = readServerCounters(serverHost).since(serverAtStart);
         final CounterSet declared = readDeclaredCounters().since(declaredAtStart);
-        final double wireBytes = onWire(namespace.sentBytes());
+        final CounterSet sent = serverOutsideNamespace
+                .map(address -> sentTo(address).plus(serverHost.sent()))
+                .orElse(NO_COUNTERS);
+        final double wireBytes = sent.isAvailable() ? sent.get(NamespaceCounters.BYTES) : onWire(namespace.sentBytes());
 
         final List<SecondaryMetric> metrics = new ArrayList<>();
         final String label = protocol() == WireProtocol.AERON ? "aeron" : "datagrams";
@@ -128,37 +170,96 @@ public final class TransportCounters implements AutoCloseable {
         clientSocket(sockets)
                 .ifPresent(
                         socket -> addTcpInfoMetrics(metrics, "tcpinfo.client:", socket, clientSocket(socketsAtStart)));
-        serverSocket(sockets)
-                .ifPresent(
-                        socket -> addTcpInfoMetrics(metrics, "tcpinfo.server:", socket, serverSocket(socketsAtStart)));
+        serverSocket(serverSockets)
+                .ifPresent(socket ->
+                        addTcpInfoMetrics(metrics, "tcpinfo.server:", socket, serverSocket(serverSocketsAtStart)));
         metrics.add(SecondaryMetric.count("wire:bytes", wireBytes));
 
         final double retransmissions = switch (protocol()) {
-            case TCP -> tcp.get("RetransSegs");
-            case AERON -> client.get("retransmits") + server.values().getOrDefault("retransmits", 0L);
+            case TCP -> tcpRetransmissions(sockets, serverSockets, serverHost);
+            case AERON -> ofBothDrivers(client, server, "retransmits");
             case UDP, OTHER -> client.get("retransmitted") + server.get("retransmitted");
         };
         return new ProtocolCounts(
                 metrics,
                 Double.isNaN(retransmissions) ? declared.get(Connection.RETRANSMISSIONS) : retransmissions,
                 tcp.isAvailable()
-                        ? tcp.get(KernelTcpCounters.SPURIOUS_RETRANSMISSIONS)
+                        ? tcpEvents(KernelTcpCounters.SPURIOUS_RETRANSMISSIONS, serverHost, retransmissions)
                         : client.get("spurious") + server.get("spurious"),
                 client.get("naksSent"),
                 wireBytes,
-                onWire(namespace.sentPackets()),
-                protocol().usesDatagrams() && (endpoints.hasLink() || !Double.isNaN(wireBytes))
-                        ? namespace.udp().get("RcvbufErrors")
+                sent.isAvailable() ? sent.get(NamespaceCounters.PACKETS) : onWire(namespace.sentPackets()),
+                protocol().usesDatagrams()
+                                && (endpoints.hasLink()
+                                        || endpoints.serverHost().isPresent()
+                                        || !Double.isNaN(wireBytes))
+                        ? ofBothHosts(namespace.udp(), serverHost.udp(), "RcvbufErrors")
                         : Double.NaN,
-                client.get("flowControlLimits") + server.values().getOrDefault("flowControlLimits", 0L),
-                tcpState(sockets, tcp));
+                ofBothDrivers(client, server, "flowControlLimits"),
+                tcpState(
+                        sockets,
+                        serverSockets,
+                        tcp.isAvailable() ? tcpEvents("TCPTimeouts", serverHost, retransmissions) : Double.NaN));
+    }
+
+    /** Returns the kernel's counters of both sides, or only this host's if the server is external. */
+    private CounterSet ofKnownHosts(final CounterSet ofClient, final CounterSet ofServer) {
+        return serverOutsideNamespace.isPresent() && endpoints.serverHost().isPresent()
+                ? ofClient.plus(ofServer)
+                : ofClient;
+    }
+
+    private double ofBothHosts(final CounterSet ofClient, final CounterSet ofServer, final String name) {
+        return serverOutsideNamespace.isPresent() ? sum(ofClient.get(name), ofServer.get(name)) : ofClient.get(name);
+    }
+
+    /** A server on this host that has no driver of its own shares the client's. */
+    private double ofBothDrivers(final CounterSet client, final CounterSet server, final String name) {
+        return endpoints.serverPid().isPresent() && !server.isAvailable()
+                ? client.get(name)
+                : sum(client.get(name), server.get(name));
+    }
+
+    /** Without the server's count, the client's is a lower bound. It shows that events occurred, but not that none did. */
+    private static double sum(final double ofClient, final double ofServer) {
+        return Double.isNaN(ofServer) && ofClient > 0 ? ofClient : ofClient + ofServer;
+    }
+
+    /** Between hosts, prefers the counts of the measured sockets, because the kernel's include other traffic, such as ssh's. */
+    private double tcpRetransmissions(
+            final SocketTable sockets, final SocketTable serverSockets, final HostTraffic serverHost) {
+        final SocketTable clientSockets = sockets.filter(this::isClientSocket);
+        final double ofClient = clientSockets.retransmissionsSince(socketsAtStart.filter(this::isClientSocket));
+        final double ofServer = serverSockets.retransmissionsSince(serverSocketsAtStart);
+        final boolean hasAllSockets = clientSockets.connections().size() >= connectionCount()
+                && !Double.isNaN(ofClient)
+                && (!Double.isNaN(ofServer) || endpoints.serverHost().isEmpty());
+        return serverOutsideNamespace.isPresent() && hasAllSockets
+                ? sum(ofClient, ofServer)
+                : ofBothHosts(namespace.tcp(), serverHost.tcp(), "RetransSegs");
+    }
+
+    /** Returns a kernel's count of events that each come with a retransmission. Between hosts, any more are other traffic's. */
+    private double tcpEvents(final String name, final HostTraffic serverHost, final double retransmissions) {
+        final double count = ofBothHosts(namespace.tcp(), serverHost.tcp(), name);
+        return serverOutsideNamespace.isPresent() ? Math.min(count, retransmissions) : count;
+    }
+
+    /** Returns what this host has sent through the device of its route to an address. */
+    private CounterSet sentTo(final InetAddress address) {
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(address, 1)); // sends nothing
+            return namespace.sentFrom(socket.getLocalAddress());
+        } catch (final SocketException e) {
+            return CounterSet.unavailable("no route to " + address.getHostAddress() + ": " + e.getMessage());
+        }
     }
 
     private static void addCounts(final List<SecondaryMetric> metrics, final String prefix, final CounterSet counters) {
         counters.values().forEach((name, value) -> metrics.add(SecondaryMetric.count(prefix + name, (double) value)));
     }
 
-    private TcpState tcpState(final SocketTable sockets, final CounterSet tcp) {
+    private TcpState tcpState(final SocketTable sockets, final SocketTable serverSockets, final double timeouts) {
         final Optional<TcpInfo> client = clientSocket(sockets);
         final double limitedMs = client.map(TcpInfo::windowLimitedMs).orElse(Double.NaN)
                 - clientSocket(socketsAtStart).map(TcpInfo::windowLimitedMs).orElse(0.0);
@@ -166,10 +267,10 @@ public final class TransportCounters implements AutoCloseable {
                 field(client, "mss"),
                 field(client, "minrtt") * NS_PER_MS,
                 limitedMs * NS_PER_MS,
-                field(serverSocket(sockets), TcpInfo.UNREAD),
+                field(serverSocket(serverSockets), TcpInfo.UNREAD),
                 client.map(TcpInfo::unsentBytes).orElse(Double.NaN),
                 field(client, "rto") * NS_PER_MS,
-                tcp.get("TCPTimeouts"));
+                timeouts);
     }
 
     private static double field(final Optional<TcpInfo> socket, final String name) {
@@ -183,12 +284,14 @@ public final class TransportCounters implements AutoCloseable {
     public Map<Note, String> notes() {
         final Map<Note, String> notes = new LinkedHashMap<>();
         final CounterSet tcpCounters = KernelTcpCounters.read(files);
+        final HostTraffic serverHost = readServerHost(protocol() == WireProtocol.TCP);
         switch (endpoints.protocol()) {
             case TCP -> {
                 notes.put(
                         Notes.PROTOCOL_COUNTERS,
                         tcpCounters.isAvailable() ? KernelTcpCounters.SNMP_FILE : tcpCounters.reason());
                 final SocketTable table = SocketTable.read();
+                final SocketTable serverTable = serverSockets(table, serverHost);
                 final Optional<TcpInfo> clientSocket = clientSocket(table);
                 final String unavailableReason = table.reason().isEmpty()
                         ? HostFiles.UNAVAILABLE + "ss shows no connection to " + endpoints.connectAddress()
@@ -198,7 +301,9 @@ public final class TransportCounters implements AutoCloseable {
                         clientSocket.map(TcpInfo::congestionControl).orElse(unavailableReason));
                 notes.put(
                         Notes.TCP_CONGESTION_SERVER,
-                        serverSocket(table).map(TcpInfo::congestionControl).orElse(unavailableReason));
+                        serverSocket(serverTable)
+                                .map(TcpInfo::congestionControl)
+                                .orElse(serverTable.reason().isEmpty() ? unavailableReason : serverTable.reason()));
                 notes.put(
                         Notes.TCP_MSS,
                         clientSocket
@@ -214,7 +319,8 @@ public final class TransportCounters implements AutoCloseable {
                 final String source = endpoints.protocol() == WireProtocol.AERON ? "driver" : "nodes";
                 notes.put(Notes.PROTOCOL_COUNTERS, sourceOrReason(readClientCounters(), "the client's " + source));
                 notes.put(
-                        Notes.PROTOCOL_COUNTERS_SERVER, sourceOrReason(readServerCounters(), "the server's " + source));
+                        Notes.PROTOCOL_COUNTERS_SERVER,
+                        sourceOrReason(readServerCounters(serverHost), "the server's " + source));
             }
             case OTHER ->
                 notes.put(
@@ -233,15 +339,15 @@ public final class TransportCounters implements AutoCloseable {
         };
     }
 
-    private CounterSet readServerCounters() {
+    private CounterSet readServerCounters(final HostTraffic serverHost) {
         return switch (endpoints.protocol()) {
             case AERON ->
                 endpoints.serverPid().isPresent()
                         ? AeronDriverCounters.read(endpoints.serverPid().getAsLong())
-                        : CounterSet.unavailable("the server is external");
+                        : serverHost.driver();
             case UDP ->
                 ofNonEmpty(
-                        endpoints.serverDatagramCounters().get(), "the server does not run in a local child process");
+                        endpoints.serverDatagramCounters().get(), "the server does not run in a process of this run");
             case TCP, OTHER -> NO_COUNTERS;
         };
     }
@@ -291,6 +397,10 @@ public final class TransportCounters implements AutoCloseable {
                 prefix + "retrans", Math.max(0, connection.retransmissions() - retransmissionsAtStart)));
     }
 
+    private boolean isClientSocket(final TcpInfo socket) {
+        return socket.isTo(host(endpoints.connectAddress()), port(endpoints.connectAddress()));
+    }
+
     private Optional<TcpInfo> clientSocket(final SocketTable table) {
         return TcpInfo.findByRemote(
                 table.connections(), host(endpoints.connectAddress()), port(endpoints.connectAddress()));
@@ -303,66 +413,5 @@ public final class TransportCounters implements AutoCloseable {
                         socket -> host(socket.localAddress()).equals(host(socket.remoteAddress()))))
                 .toList();
         return TcpInfo.findByLocal(remoteFirst, host(endpoints.listenAddress()), port(endpoints.listenAddress()));
-    }
-
-    private static String host(final String address) {
-        return address.substring(0, Math.max(0, address.lastIndexOf(':')))
-                .replace("[", "")
-                .replace("]", "");
-    }
-
-    private static int port(final String address) {
-        final String text = address.substring(address.lastIndexOf(':') + 1);
-        return text.chars().allMatch(Character::isDigit) && !text.isEmpty() ? Integer.parseInt(text) : -1;
-    }
-
-    /**
-     * The TCP connections of this network namespace, from one invocation of {@code ss}.
-     *
-     * @param connections the connections.
-     * @param reason {@code unavailable: ...}, or empty if ss succeeded.
-     */
-    private record SocketTable(List<TcpInfo> connections, String reason) {
-        private static final long TIMEOUT_S = 3;
-        private static final List<String> COMMAND = List.of("ss", "-tinH");
-
-        SocketTable {
-            connections = List.copyOf(connections);
-        }
-
-        /** Runs ss. Blocks for a few milliseconds, so it must not be called during a measurement. */
-        static SocketTable read() {
-            try {
-                final Path outputFile = Files.createTempFile("fizeau-ss", ".txt");
-                try {
-                    return run(outputFile);
-                } finally {
-                    Files.deleteIfExists(outputFile);
-                }
-            } catch (final IOException e) {
-                return unavailable("cannot run ss (iproute2): " + e.getMessage());
-            } catch (final InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return unavailable("interrupted while ss ran");
-            }
-        }
-
-        private static SocketTable run(final Path outputFile) throws IOException, InterruptedException {
-            final Process process = new ProcessBuilder(COMMAND)
-                    .redirectOutput(outputFile.toFile())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                return unavailable("ss took longer than " + TIMEOUT_S + " s");
-            }
-            return process.exitValue() == 0
-                    ? new SocketTable(TcpInfo.parse(Files.readString(outputFile, StandardCharsets.UTF_8)), "")
-                    : unavailable("ss ended with exit status " + process.exitValue());
-        }
-
-        private static SocketTable unavailable(final String reason) {
-            return new SocketTable(List.of(), HostFiles.UNAVAILABLE + reason);
-        }
     }
 }

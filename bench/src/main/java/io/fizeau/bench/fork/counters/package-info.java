@@ -1,4 +1,4 @@
-/** Read-only access to protocol counters: kernel TCP, Aeron media drivers and network devices. */
+/** The protocol counters of a transport in one iteration, combined from those of client and server. */
 @NullMarked
 package io.fizeau.bench.fork.counters;
 

@@ -130,6 +130,13 @@ public final class NamespaceHosts implements AutoCloseable {
         return text(outputFile);
     }
 
+    /** Returns {@code /proc/net/snmp} of a box. */
+    public String protocolCounters(int box) {
+        Path outputFile = directory.resolve("snmp");
+        sh("nsenter --net=/run/netns/" + directory.getFileName() + '-' + box + " cat /proc/net/snmp > " + outputFile);
+        return text(outputFile);
+    }
+
     /** Returns whether Slurm has no pending or running job. */
     public boolean isQueueEmpty() {
         return sh("sh " + SCRIPT + " drained " + directory) == 0;

@@ -1,4 +1,4 @@
-package io.fizeau.bench.fork.counters;
+package io.fizeau.bench.common.counters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

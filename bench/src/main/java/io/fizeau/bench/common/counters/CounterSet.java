@@ -1,4 +1,4 @@
-package io.fizeau.bench.fork.counters;
+package io.fizeau.bench.common.counters;
 
 import io.fizeau.core.host.HostFiles;
 import java.util.Collections;
@@ -17,11 +17,13 @@ public record CounterSet(Map<String, Long> values, String reason) {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
-    static CounterSet of(final Map<String, Long> values) {
+    /** Returns available counters. */
+    public static CounterSet of(final Map<String, Long> values) {
         return new CounterSet(values, "");
     }
 
-    static CounterSet unavailable(final String reason) {
+    /** Returns counters that could not be read. */
+    public static CounterSet unavailable(final String reason) {
         return new CounterSet(Map.of(), HostFiles.isAvailable(reason) ? HostFiles.UNAVAILABLE + reason : reason);
     }
 
@@ -48,8 +50,19 @@ public record CounterSet(Map<String, Long> values, String reason) {
         return of(deltas);
     }
 
+    /** Returns the sums of the counters that both sets have, or the unavailable set if either is unavailable. */
+    public CounterSet plus(final CounterSet other) {
+        if (!isAvailable() || !other.isAvailable()) {
+            return isAvailable() ? other : this;
+        }
+        final Map<String, Long> sums = new LinkedHashMap<>(values);
+        sums.keySet().retainAll(other.values.keySet());
+        sums.replaceAll((name, value) -> value + other.values.getOrDefault(name, 0L));
+        return of(sums);
+    }
+
     /** Returns a count, or NaN if there is none. */
-    double get(final String name) {
+    public double get(final String name) {
         final Long value = values.get(name);
         return value == null ? Double.NaN : value;
     }

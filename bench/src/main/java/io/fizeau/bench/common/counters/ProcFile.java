@@ -1,4 +1,4 @@
-package io.fizeau.bench.fork.counters;
+package io.fizeau.bench.common.counters;
 
 import io.fizeau.core.host.HostFiles;
 import java.io.IOException;

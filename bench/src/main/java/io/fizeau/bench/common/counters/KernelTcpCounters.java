@@ -1,4 +1,4 @@
-package io.fizeau.bench.fork.counters;
+package io.fizeau.bench.common.counters;
 
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.ProtocolCounters;
@@ -37,7 +37,9 @@ public final class KernelTcpCounters {
     /** The counter of spurious retransmissions: D-SACKs received (RFC 2883, RFC 3708). */
     public static final String SPURIOUS_RETRANSMISSIONS = "TCPDSACKRecv";
 
-    static final String SNMP_FILE = "/proc/net/snmp";
+    /** The file with the counters of RFC 4022. */
+    public static final String SNMP_FILE = "/proc/net/snmp";
+
     static final String NETSTAT_FILE = "/proc/net/netstat";
 
     private KernelTcpCounters() {}

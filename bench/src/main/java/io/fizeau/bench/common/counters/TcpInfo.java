@@ -1,4 +1,4 @@
-package io.fizeau.bench.fork.counters;
+package io.fizeau.bench.common.counters;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record TcpInfo(String localAddress, String remoteAddress, String congestionControl, Map<String, String> fields) {
     /** The field for the column {@code Recv-Q}: the bytes that the application has not read. */
-    static final String UNREAD = "unread";
+    public static final String UNREAD = "unread";
 
     private static final Pattern SOCKET_PATTERN =
             Pattern.compile("^[A-Z][A-Z0-9-]*\\s+(\\d+)\\s+\\d+\\s+(\\S+)\\s+(\\S+)\\s*$");
@@ -74,17 +74,27 @@ public record TcpInfo(String localAddress, String remoteAddress, String congesti
     }
 
     /** Returns the first connection with the given remote address and port. */
-    static Optional<TcpInfo> findByRemote(final List<TcpInfo> connections, final String host, final int port) {
+    public static Optional<TcpInfo> findByRemote(final List<TcpInfo> connections, final String host, final int port) {
         return connections.stream()
-                .filter(connection -> matchesAddress(connection.remoteAddress, host, port))
+                .filter(connection -> connection.isTo(host, port))
                 .findFirst();
     }
 
     /** Returns the first connection with the given local address and port. */
-    static Optional<TcpInfo> findByLocal(final List<TcpInfo> connections, final String host, final int port) {
+    public static Optional<TcpInfo> findByLocal(final List<TcpInfo> connections, final String host, final int port) {
         return connections.stream()
-                .filter(connection -> matchesAddress(connection.localAddress, host, port))
+                .filter(connection -> connection.isAt(host, port))
                 .findFirst();
+    }
+
+    /** Returns whether the connection has the given remote address and port. */
+    public boolean isTo(final String host, final int port) {
+        return matchesAddress(remoteAddress, host, port);
+    }
+
+    /** Returns whether the connection has the given local address and port. */
+    public boolean isAt(final String host, final int port) {
+        return matchesAddress(localAddress, host, port);
     }
 
     /** Matches an address; ss prints the IPv4 address of a dual-stack socket as {@code [::ffff:10.0.0.1]}. */
@@ -115,12 +125,12 @@ public record TcpInfo(String localAddress, String remoteAddress, String congesti
     }
 
     /** Returns the bytes that the application has written and TCP has not sent yet. */
-    double unsentBytes() {
+    public double unsentBytes() {
         return parseDouble(fields.getOrDefault("notsent", ""), 0);
     }
 
     /** Returns the total time in which the peer's receive window or the own send buffer held data back. */
-    double windowLimitedMs() {
+    public double windowLimitedMs() {
         return Stream.of("rwnd_limited", "sndbuf_limited")
                 .mapToDouble(name -> parseDouble(fields.getOrDefault(name, "").split("ms", 2)[0], 0))
                 .sum();

@@ -1,4 +1,4 @@
-package io.fizeau.bench.fork.counters;
+package io.fizeau.bench.common.counters;
 
 import io.aeron.AeronCounters;
 import io.aeron.CncFileDescriptor;
