@@ -17,6 +17,7 @@ import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ record Remedy(String text, Map<String, String> params, boolean testsDiagnosis) {
                         .get(0)
                         .entry()
                         .notes()
-                        .getOrDefault("clientSettings", row.key().transport()))
+                        .getOrDefault(Notes.SETTINGS.client(), row.key().transport()))
                 .transport()
                 .options();
         final Stream<Remedy> remedies = switch (bottleneck) {
