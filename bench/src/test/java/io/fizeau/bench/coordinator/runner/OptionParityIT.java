@@ -102,7 +102,7 @@ class OptionParityIT {
         with.put(key, sample(kind, key));
         Experiment experiment = experiment(kind, with);
 
-        if (REJECTED.contains(key) || OptionEffectIT.SERVER_KEYS.contains(key) && with.containsKey("url")) {
+        if (REJECTED.contains(key) || OptionEffectIT.SERVER_KEYS.contains(key)) {
             plan(experiment, List.of()); // a single host accepts it
             assertThatThrownBy(() -> planOnClient(experiment))
                     .isInstanceOf(ExperimentException.class)
