@@ -355,7 +355,7 @@ class ArchitectureTest {
         "error, ''",
         "message, random",
         "random, ''",
-        "host, ''",
+        "host, address",
         "memory, ''",
         "poll, ''",
         "settings, error host poll",
