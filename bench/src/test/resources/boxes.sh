@@ -6,6 +6,9 @@
 #   boxes.sh firewall DIR BOX PORTS   makes a box admit only replies, ssh, and a range of TCP and UDP ports
 #   boxes.sh kill DIR BOX      kills all processes of a box
 #   boxes.sh pids DIR BOX      prints the command lines of a box's processes, except sshd
+#   boxes.sh link DIR DELAY_MS RATE QUEUE_BYTES LOSS_PERCENT
+#                              connects boxes 1 and 2, as 10.79.0.N, by a second path with that one-way delay, tbf and random loss
+#   boxes.sh on DIR BOX SCRIPT runs a script in the network namespace of a box
 #   boxes.sh slurm DIR COUNT   starts a Slurm cluster on the running boxes
 #   boxes.sh hurry DIR BOX     skips Slurm's delays after the failure of a box
 #   boxes.sh drained DIR       succeeds if the Slurm queue is empty
@@ -60,6 +63,34 @@ Host *
  LogLevel ERROR
 EOF
         ;;
+    link)
+        # Box 0 is the bottleneck's router, so that no sender gets back pressure from a queue of its own.
+        router="nsenter --net=/run/netns/$name-0"
+        $router ip tuntap add near mode tap
+        $router ip tuntap add far mode tap
+        # A spinning benchmark must not delay the wire.
+        $router chrt -f 10 vde_switch --daemon --hub --tap near --sock "$dir/vde" </dev/null
+        until [ -S "$dir/vde/ctl" ]; do sleep 0.05; done
+        $router setsid -f sh -c "sleep 3600 | chrt -f 10 wirefilter -v $dir/vde:tap://far -d $3" </dev/null >/dev/null 2>&1
+        $router ip link set far up
+        timeout 10 sh -c "until $router ip link show far | grep -q LOWER_UP; do sleep 0.05; done"
+        $router ip link set far netns "$name-2" name eth1
+        $router ip link add wire type veth peer name eth1 netns "$name-1"
+        $router ip link add br1 type bridge
+        for port in near wire; do
+            $router ip link set $port master br1 up
+            $router tc qdisc add dev $port root tbf rate "$4" burst 12k limit "$5"
+        done
+        $router ip link set br1 up
+        for box in 1 2; do
+            ip -n "$name-$box" addr add "10.79.0.$box/24" dev eth1
+            ip -n "$name-$box" link set eth1 up
+            [ "$6" = 0 ] || nsenter --net="/run/netns/$name-$box" nft "add table ip loss;
+                add chain ip loss input { type filter hook input priority 0; };
+                add rule ip loss input iifname eth1 numgen random mod 100 < $6 drop"
+        done
+        ;;
+    on) exec nsenter --net="/run/netns/$name-$3" sh -ec "$4" ;;
     slurm)
         # Box 0 is the controller, and the others are compute nodes. The settings follow Slurm's guide for hosts without
         # systemd.

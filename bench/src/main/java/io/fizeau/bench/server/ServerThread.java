@@ -19,7 +19,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.PortRange;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.core.process.RunningProcess;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.CommonOptions;
@@ -147,7 +147,7 @@ public final class ServerThread implements BenchmarkServer {
         this.poller = new OwnerThread(
                 task -> threads.newThread(task, servingCpus, transport.transport()::newEventLoopThread));
         final ConnectionHandler handler = isPolledPerConnection ? withThreadPerConnection(echoHandler) : echoHandler;
-        final PortRange ports = AdmittedPorts.range();
+        final PortRange ports = AllowedPorts.range();
         this.process = ports.listen(
                 bindAddress,
                 free -> transport.startProcess(

@@ -134,7 +134,7 @@ public class CompetingBenchmark extends ClientServerBenchmark {
                                 CompetingSuite.QUEUE_DROPS,
                                 meter.increase("toServer.lostByQueue") / meter.increase("toServer.seen"))))
                 .withoutWarmUpCheck() // the bottleneck limits both flows
-                .with(meter.metrics(trial.fixture().meters().traffic().counts().wireBytes()))
+                .with(meter.metrics(trial.fixture().network().path()))
                 .publish();
     }
 
@@ -147,7 +147,7 @@ public class CompetingBenchmark extends ClientServerBenchmark {
     /** Returns why the share may still be moving. It changes only at a loss, so a short period looks converged by mistake. */
     private Optional<String> converge(final BenchmarkParams params) {
         final IterationTimes needed =
-                CompetingSuite.minTimes(trial.fixture().network().model());
+                CompetingSuite.minTimes(trial.fixture().network().path());
         if (params.getWarmup().getCount() * params.getWarmup().getTime().convertTo(TimeUnit.MILLISECONDS)
                         < needed.warmUp().toMillis()
                 || params.getMeasurement().getTime().convertTo(TimeUnit.MILLISECONDS)

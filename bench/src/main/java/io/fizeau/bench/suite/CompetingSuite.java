@@ -1,6 +1,6 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.LinkModel;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -52,14 +52,14 @@ final class CompetingSuite extends Suite {
     }
 
     /** Returns the shortest times after which a share can be valid. */
-    static IterationTimes minTimes(final LinkModel link) {
+    static IterationTimes minTimes(final NetworkPath path) {
         return new IterationTimes(
-                link.epochTime(CONVERGENCE_EPOCHS, FLOWS), link.epochTime(MIN_MEASURED_EPOCHS, FLOWS));
+                path.epochTime(CONVERGENCE_EPOCHS, FLOWS), path.epochTime(MIN_MEASURED_EPOCHS, FLOWS));
     }
 
     @Override
-    public IterationTimes linkTimes(final Map<String, String> params) {
-        final Duration time = minTimes(LinkModel.of(params)).warmUp();
+    public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
+        final Duration time = minTimes(path).warmUp();
         return new IterationTimes(time, time);
     }
 

@@ -103,7 +103,7 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
                 settings,
                 openLoopParams,
                 OpenLoopParams.maxIterationSeconds(params)
-                        + (settings.impairment().hasRandomLoss()
+                        + (settings.path().hasRandomLoss()
                                 ? IterationExtension.limit(maxExtension).toSeconds()
                                 : 0),
                 VERIFIED_MESSAGES);

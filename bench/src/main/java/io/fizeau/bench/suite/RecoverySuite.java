@@ -1,6 +1,6 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.LinkModel;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.recovery.LossPattern;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -65,16 +65,15 @@ final class RecoverySuite extends Suite {
 
     /** An iteration ends after a number of losses, whatever its time is. */
     @Override
-    public IterationTimes linkTimes(final Map<String, String> params) {
+    public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
         return IterationTimes.ZERO;
     }
 
     @Override
-    public Duration minIterationTime(final Map<String, String> params) {
+    public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
         final double intervalNs =
                 NS_PER_SECOND / OpenLoopParams.of(params).arrivals().ratePerSecond();
-        return LinkModel.of(params)
-                .roundTrip()
+        return path.roundTrip()
                 .multipliedBy(ROUND_TRIPS_PER_LOSS)
                 .plusNanos((long) (MESSAGES_PER_LOSS * intervalNs))
                 .plus(TIMER_PER_LOSS)

@@ -1,6 +1,6 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.LinkModel;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.SliceableTrial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
@@ -120,18 +120,18 @@ public class Suite {
     }
 
     /**
-     * Returns the times that a row needs on its link. They lengthen those of a preset, but not those that the user sets.
+     * Returns the times that a row needs on its path. They lengthen those of a preset, but not those that the user sets.
      *
      * @implSpec the default covers slow start, and then some round trips.
      */
-    public IterationTimes linkTimes(final Map<String, String> params) {
-        final Duration roundTrip = LinkModel.of(params).roundTrip();
+    public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
+        final Duration roundTrip = path.hasDelay() ? path.roundTrip() : Duration.ZERO;
         return new IterationTimes(
                 roundTrip.multipliedBy(WARM_UP_ROUND_TRIPS), roundTrip.multipliedBy(MEASURED_ROUND_TRIPS));
     }
 
     /** Returns the time that an iteration of a row is expected to need for its metrics, however short JMH's time is. */
-    public Duration minIterationTime(final Map<String, String> params) {
+    public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
         return Duration.ZERO;
     }
 

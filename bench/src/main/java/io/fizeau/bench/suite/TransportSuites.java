@@ -1,9 +1,8 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.fork.fixture.IterationExtension;
-import io.fizeau.bench.fork.fixture.LinkModel;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
-import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.LoadModel;
@@ -11,7 +10,6 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
-import io.fizeau.transports.link.impair.Impairment;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -36,8 +34,8 @@ public final class TransportSuites implements SuiteProvider {
     private static final Duration MAX_EPOCH_TIME = Duration.ofSeconds(30);
     /** The messages behind a lost one arrive up to two RTTs late, which must be a small part of a stream's measurement. */
     private static final int MEASURED_ROUND_TRIPS = 30;
-    /** The minimum measurement time over a link, on which few messages per second may pass. */
-    private static final IterationTimes MIN_LINK_TIMES = new IterationTimes(Duration.ZERO, Duration.ofSeconds(5));
+    /** The minimum measurement time over a slow path, on which few messages per second may pass. */
+    private static final IterationTimes SLOW_PATH_TIMES = new IterationTimes(Duration.ZERO, Duration.ofSeconds(5));
 
     private static final String SECURITY_LEGEND =
             "Security: each row is compared with the same transport without security; overhead: added time per message.";
@@ -187,17 +185,20 @@ public final class TransportSuites implements SuiteProvider {
         return suite.equals(ROUND_TRIP) || suite.equals(SECURE_ROUND_TRIP);
     }
 
-    private static IterationTimes streamTimes(final Map<String, String> params) {
-        final LinkModel link = LinkModel.of(params);
-        if (link.impairment().isNone()) {
+    private static IterationTimes streamTimes(final NetworkPath path, final Map<String, String> params) {
+        if (path.isNegligible()) {
             return IterationTimes.ZERO;
         }
-        final Duration epochTime = link.epochTime(link.isLossLimited() ? MEASURED_LOSSES : 1, 1);
-        final Duration operationTime = link.transferTime(OpenLoopParams.parseLong(params, "messageBytes", 0));
-        return new IterationTimes(link.rampUpTime(), link.loadedRoundTrip().multipliedBy(MEASURED_ROUND_TRIPS))
+        final Duration epochTime = path.epochTime(path.isLossLimited() ? MEASURED_LOSSES : 1, 1);
+        final Duration operationTime = path.transferTime(OpenLoopParams.parseLong(params, "messageBytes", 0));
+        return new IterationTimes(path.rampUpTime(), path.loadedRoundTrip().multipliedBy(MEASURED_ROUND_TRIPS))
                 .atLeast(new IterationTimes(Duration.ZERO, Collections.min(List.of(epochTime, MAX_EPOCH_TIME))))
                 .atLeast(new IterationTimes(operationTime, operationTime))
-                .atLeast(MIN_LINK_TIMES);
+                .atLeast(minTimes(path));
+    }
+
+    private static IterationTimes minTimes(final NetworkPath path) {
+        return path.isFast() ? IterationTimes.ZERO : SLOW_PATH_TIMES;
     }
 
     private static class SlicedSuite extends Suite {
@@ -235,18 +236,15 @@ public final class TransportSuites implements SuiteProvider {
         }
 
         @Override
-        public IterationTimes linkTimes(final Map<String, String> params) {
-            return LinkModel.of(params).impairment().isNone()
-                    ? IterationTimes.ZERO
-                    : super.linkTimes(params).atLeast(MIN_LINK_TIMES);
+        public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
+            return super.pathTimes(path, params).atLeast(minTimes(path));
         }
 
         /** A loss delays the messages of about one RTT, and only every hundredth message lies beyond p99. */
         @Override
-        public Duration minIterationTime(final Map<String, String> params) {
-            final TrialImpairment impairment = TrialImpairment.of(params, Impairment.NONE);
-            final Duration time = Duration.ofNanos(100L * IterationExtension.TAIL_EPISODES * impairment.roundTripNs());
-            return impairment.hasRandomLoss()
+        public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
+            final Duration time = path.roundTrip().multipliedBy(100L * IterationExtension.TAIL_EPISODES);
+            return path.hasRandomLoss()
                     ? Collections.min(List.of(time, IterationExtension.limit(params)))
                     : Duration.ZERO;
         }
@@ -264,8 +262,8 @@ public final class TransportSuites implements SuiteProvider {
         }
 
         @Override
-        public IterationTimes linkTimes(final Map<String, String> params) {
-            return streamTimes(params);
+        public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
+            return streamTimes(path, params);
         }
     }
 }

@@ -638,6 +638,7 @@ class EngineTest {
                 Map.of(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 entries,
                 checks);
         EtaEstimator eta = new EtaEstimator(schedule, any -> Duration.ZERO, ExtraWork.NONE, () -> forks.nowNs);

@@ -56,6 +56,7 @@ final class MemoryRun implements RunWriter {
                 List.of(),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 List.of(),
                 status,
                 Optional.empty(),

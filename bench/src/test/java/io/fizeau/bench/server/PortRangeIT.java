@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fizeau.bench.common.settings.KeyProvisioner;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.address.PortRange;
-import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -48,12 +48,12 @@ class PortRangeIT {
 
     @BeforeEach
     void setRange() {
-        System.setProperty(AdmittedPorts.PROPERTY, range.toString());
+        System.setProperty(AllowedPorts.PROPERTY, range.toString());
     }
 
     @AfterEach
     void clearRange() {
-        System.clearProperty(AdmittedPorts.PROPERTY);
+        System.clearProperty(AllowedPorts.PROPERTY);
     }
 
     static Stream<String> networkTransports() {
@@ -96,7 +96,7 @@ class PortRangeIT {
         ConfiguredTransport transport = Transports.installed().resolve("tcp-nio");
         try (ServerThread server = ServerThread.start(transport, HostPort.loopback(), ServerSettings.unpinned())) {
             int port = ((HostPort) server.address()).port();
-            System.setProperty(AdmittedPorts.PROPERTY, port + "-" + port);
+            System.setProperty(AllowedPorts.PROPERTY, port + "-" + port);
 
             assertThatThrownBy(() -> ServerThread.start(transport, HostPort.loopback(), ServerSettings.unpinned()))
                     .hasMessageContaining("no port of the range " + port + '-' + port + " is free");

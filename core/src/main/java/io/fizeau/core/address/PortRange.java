@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The ports on which a process may accept inbound traffic, as a firewall admits them. Immutable.
+ * The ports on which a process may accept inbound traffic, as a firewall allows them. Immutable.
  *
  * @param first the lowest port, from 1; 0 only in {@link #ANY}.
  * @param last the highest port, inclusive, up to 65535.

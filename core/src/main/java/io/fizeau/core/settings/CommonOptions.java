@@ -32,7 +32,7 @@ public final class CommonOptions {
                     "with sends=batched, the maximum size of a batched write; if set explicitly, it also limits a datagram")
             .relieving(Relief.SYSTEM_CALLS);
 
-    /** The bandwidth-delay product of the {@link NetworkPath}. */
+    /** The bandwidth-delay product of the {@link PathCapacity}. */
     public static final Option<Integer> PATH_BYTES = Option.bytes(
             "pathBytes",
             0,
@@ -40,7 +40,7 @@ public final class CommonOptions {
             1 << 30,
             "bandwidth-delay product of the path, 0 if unknown; transports size their windows from it");
 
-    /** The queue of the {@link NetworkPath}. */
+    /** The queue of the {@link PathCapacity}. */
     public static final Option<Integer> PATH_QUEUE = Option.bytes(
             "pathQueue", 0, 0, 1 << 30, "with pathBytes, the capacity of the bottleneck's queue, 0 if unknown");
 

@@ -195,7 +195,7 @@ public final class Option<T> {
      * @param factor by how much a number grows.
      */
     public Optional<String> remedy(final Relief relief, final String currentText, final int factor) {
-        if (!remedies.containsKey(relief)) {
+        if (!relieves(relief)) {
             return Optional.empty();
         }
         final Optional<T> value = remedies.getOrDefault(relief, Optional.empty());
@@ -206,6 +206,11 @@ public final class Option<T> {
                     parser instanceof SizeParser ? Quantity.BYTE_SIZE.format(larger) : Long.toString(larger));
         }
         return value.filter(remedy -> !remedy.equals(current)).map(Option::format);
+    }
+
+    /** Returns whether this option can relieve a bottleneck. */
+    public boolean relieves(final Relief relief) {
+        return remedies.containsKey(relief);
     }
 
     /**

@@ -4,8 +4,8 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.PathCapacity;
 import io.fizeau.core.settings.Settings;
 import java.util.List;
 import java.util.Optional;
@@ -101,10 +101,10 @@ public interface Transport {
 
     /**
      * Returns whether the server opens traffic towards a listening port of the client, so that the client's firewall must
-     * admit it. The default is false: the server only answers on the client's connection or to its source port.
+     * allow it. The default is false: the server only answers on the client's connection or to its source port.
      *
      * @implSpec A node must take every port that it opens for inbound traffic, other than that of {@link Node#listen}, from
-     *     {@link io.fizeau.core.host.AdmittedPorts#range()}.
+     *     {@link io.fizeau.core.host.AllowedPorts#range()}.
      * @param settings values for {@link #options()} and the common options.
      */
     default boolean listensOnClient(final Settings settings) {
@@ -138,7 +138,7 @@ public interface Transport {
 
     /**
      * Returns the most bytes that a connection can have in flight, so that a result can tell when this window limits the rate.
-     * Derive a fixed window from the {@link NetworkPath}. The default is 0, for a window that is unknown or that the
+     * Derive a fixed window from the {@link PathCapacity}. The default is 0, for a window that is unknown or that the
      * kernel manages.
      *
      * @param settings values for {@link #options()} and the common options.

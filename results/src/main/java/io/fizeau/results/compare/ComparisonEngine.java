@@ -161,10 +161,14 @@ final class ComparisonEngine {
             verdict = Verdict.UNCHANGED;
         } else if (baseline.value.isPresent() && (isDescriptive || !isAveraged)) {
             verdict = Verdict.NOT_TESTED;
-        } else if (!isSameTransport(pairing) && isBufferCapped(pairing.candidate())) {
+        } else if (!isSameTransport(pairing) && has(pairing.candidate(), FindingKind.BUFFER_CAPPED)) {
             verdict = Verdict.BUFFER_CAPPED;
-        } else if (!isSameTransport(pairing) && isBufferCapped(pairing.baseline())) {
+        } else if (!isSameTransport(pairing) && has(pairing.baseline(), FindingKind.BUFFER_CAPPED)) {
             verdict = Verdict.CAPPED_BASELINE;
+        } else if (!isSameTransport(pairing) && has(pairing.candidate(), FindingKind.DEFAULT_WINDOW)) {
+            verdict = Verdict.DEFAULT_WINDOW;
+        } else if (!isSameTransport(pairing) && has(pairing.baseline(), FindingKind.DEFAULT_WINDOW)) {
+            verdict = Verdict.BASELINE_WINDOW;
         } else if (hasRatio && candidate.value.isMerged() && isPaired() && !baseline.hasRoundsOf(candidate)) {
             verdict = Verdict.UNEQUAL_ROUNDS;
         } else if (hasRatio && isTail(metric) && isSlicedUnequally(pairing, baseline, candidate)) {
@@ -222,8 +226,8 @@ final class ComparisonEngine {
                 : baseline.isSliced() || candidate.isSliced();
     }
 
-    private static boolean isBufferCapped(final List<RunRow> runs) {
-        return runs.stream().anyMatch(run -> run.validity().has(FindingKind.BUFFER_CAPPED));
+    private static boolean has(final List<RunRow> runs, final FindingKind kind) {
+        return runs.stream().anyMatch(run -> run.validity().has(kind));
     }
 
     private static boolean isSameTransport(final RowPairing pairing) {

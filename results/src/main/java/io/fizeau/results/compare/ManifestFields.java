@@ -40,6 +40,7 @@ final class ManifestFields {
         final Map<String, String> fields = new TreeMap<>();
         put(fields, "topology", manifest.topology());
         put(fields, "impairment", manifest.impairment());
+        manifest.networkPath().ifPresent(path -> put(fields, "path", path.description()));
         put(fields, "preset", manifest.preset());
         put(
                 fields,

@@ -149,13 +149,15 @@ public record MetricComparison(
                 : samples.ranks();
     }
 
-    /** Returns the ratio to report. It is NaN if a side is invalid, or limited by a capped buffer. */
+    /** Returns the ratio to report. It is NaN if a side is invalid, or limited by a capped buffer or a default window. */
     public double reportedRatio() {
         final double valueRatio = value.value() / baselineValue.value();
         return verdict == Verdict.INVALID
                         || verdict == Verdict.INVALID_BASELINE
                         || verdict == Verdict.BUFFER_CAPPED
                         || verdict == Verdict.CAPPED_BASELINE
+                        || verdict == Verdict.DEFAULT_WINDOW
+                        || verdict == Verdict.BASELINE_WINDOW
                         || verdict == Verdict.NO_RATIO
                         || !Double.isFinite(valueRatio)
                 ? Double.NaN

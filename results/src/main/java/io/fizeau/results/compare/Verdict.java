@@ -41,6 +41,10 @@ public enum Verdict {
     BUFFER_CAPPED("buffer capped", "the host's limit on socket buffers determines the value"),
     /** The same holds for the baseline. */
     CAPPED_BASELINE("capped baseline", "the host's limit on socket buffers determines the baseline's value"),
+    /** The transports differ, and a window that the user has not set limits the row. */
+    DEFAULT_WINDOW("default window", "the transport's default window determines the value"),
+    /** The same holds for the baseline. */
+    BASELINE_WINDOW("baseline's window", "the baseline's default window determines its value"),
     /** The sides were not interleaved, and a side has only one run. The ratio has no interval. */
     RUN_CONFOUNDED("run-confounded", "the difference may be run-to-run variation"),
     /** There is no ratio, because a value is zero or neither side has one. */

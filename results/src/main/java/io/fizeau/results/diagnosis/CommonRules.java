@@ -111,7 +111,14 @@ final class CommonRules {
     /** Says where most packets were dropped. */
     static String lossText(final Evidence row) {
         final Map<Counter, String> places = new EnumMap<>(Map.of(
-                LINK_DROPS, "the link", QUEUE_DROPS, "the link's full queue", SOCKET_DROPS, "a full socket buffer"));
+                LINK_DROPS,
+                "the link",
+                QUEUE_DROPS,
+                "the link's full queue",
+                Counter.NETWORK_DROPS,
+                "the network",
+                SOCKET_DROPS,
+                "a full socket buffer"));
         final Counter most = Collections.max(places.keySet(), Comparator.comparingDouble(row::sum));
         return places.get(most) + " drops " + NumberFormats.count(1000 * row.sum(most)) + " packets per 1000 messages"
                 + (row.get(RETRANSMISSIONS) > 0

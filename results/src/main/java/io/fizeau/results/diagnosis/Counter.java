@@ -68,12 +68,14 @@ public enum Counter {
     WINDOW_LIMITED(Metrics.fraction("socket:windowLimited")),
     /** How often the sender's position reached the limit that the receiver had granted. */
     WINDOW_STALLS("socket:windowStalls.norm", "#/op"),
-    /** The configured RTT of an emulated link, or TCP's minimum on a network. */
+    /** The RTT of the path with empty queues: configured, probed, stated, or else the minimum that the connection has seen. */
     RTT("link:rtt", "ns"),
     /** The packets that the link lost regardless of its load. */
     LINK_DROPS("link:drops.norm", "#/op"),
     /** The packets that found the link's queue full. */
     QUEUE_DROPS("link:queueDrops.norm", "#/op"),
+    /** The packets that a real network lost, for any reason. It is inferred from the retransmissions. */
+    NETWORK_DROPS("network:drops.norm", "#/op"),
     /** The serialisation delay at the link's rate, in both directions. */
     TRANSMISSION_TIME("link:transmission.norm", "ns/op"),
     /** The mean time of a packet in the queue of the link's rate limit, summed over both directions. */

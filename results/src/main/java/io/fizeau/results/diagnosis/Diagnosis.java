@@ -78,7 +78,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         if (bottleneck.isJvmPause() || row.overflowsInPauses()) {
             return false;
         }
-        final boolean overflows = row.get(Counter.SOCKET_DROPS) > row.sum(Counter.LINK_DROPS, Counter.QUEUE_DROPS);
+        final boolean overflows = row.get(Counter.SOCKET_DROPS) > row.pathDrops();
         // A few delayed messages determine the tail.
         if (row.load() != Load.SATURATING
                 && ((overflows && row.get(Counter.SOCKET_DROPS) > TAIL_FRACTION)
@@ -100,6 +100,45 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                                         : RateRules.mayBeWindow(row)));
             default -> false;
         };
+    }
+
+    /** Returns whether a flow control window limits a row. The congestion window after an idle time does not count. */
+    public static boolean isLimitedByWindow(final Row row) {
+        return row.suite()
+                .filter(SuiteDescriptor::diagnosed)
+                .map(suite -> Evidence.of(row, suite, Metrics.P50))
+                .filter(evidence -> of(evidence).bottleneck == Bottleneck.WINDOW)
+                .filter(evidence -> evidence.load() == Load.SATURATING || LatencyRules.exceedsWindow(evidence))
+                .isPresent();
+    }
+
+    /** Returns whether either its window or a link of unknown rate limits the rate of a row. */
+    public static boolean mayBeLimitedByWindow(final Row row) {
+        return ofMedian(row)
+                .filter(evidence -> evidence.load() == Load.SATURATING && RateRules.isWindowOrLinkRate(evidence))
+                .filter(evidence -> of(evidence).bottleneck == Bottleneck.UNKNOWN)
+                .isPresent();
+    }
+
+    /** Returns whether a queue of the path may have dropped packets of a row, and no other cause explains its median or its rate. */
+    public static boolean mayBeLimitedByQueueDrops(final Row row) {
+        return ofMedian(row)
+                .filter(evidence -> evidence.sum(Counter.NETWORK_DROPS, Counter.QUEUE_DROPS) > 0)
+                .map(evidence -> of(evidence).bottleneck)
+                .filter(bottleneck -> bottleneck == Bottleneck.LOSS || bottleneck == Bottleneck.UNKNOWN)
+                .isPresent();
+    }
+
+    /** Returns how a row contradicts the RTT or the rate of its path, in a phrase; empty if it does not. */
+    public static Optional<String> pathContradiction(final Row row) {
+        return ofMedian(row).flatMap(evidence -> {
+            if (evidence.undercutsRoundTrip()) {
+                return Optional.of("p50 is far below the path's RTT of " + evidence.text(Counter.RTT));
+            }
+            return evidence.exceedsLinkRate()
+                    ? Optional.of("it uses " + evidence.text(Counter.LINK_UTILIZATION) + " of the path's rate")
+                    : Optional.empty();
+        });
     }
 
     /** Returns whether one subscriber of a row's fan-out holds back the others. */

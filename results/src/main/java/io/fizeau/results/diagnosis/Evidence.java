@@ -24,6 +24,11 @@ record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
     /** The packets of a small message and its response, with acknowledgements. */
     private static final double MAX_PACKETS_OF_SMALL_MESSAGE = 8;
 
+    /** Allows for the error of the probe. */
+    private static final double MAX_LINK_UTILIZATION = 1.15;
+
+    private static final double MIN_LATENCY_IN_RTTS = 0.4;
+
     static Evidence of(final Row row, final SuiteDescriptor suite, final Metric compared) {
         final Map<Counter, Double> counters = new EnumMap<>(Counter.class);
         for (final Counter counter : Counter.values()) {
@@ -59,7 +64,27 @@ record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
 
     /** Returns the packets per message that were dropped anywhere. */
     double drops() {
-        return sum(Counter.LINK_DROPS, Counter.QUEUE_DROPS, Counter.SOCKET_DROPS);
+        return pathDrops() + sum(Counter.SOCKET_DROPS);
+    }
+
+    /** Returns the packets per message that were dropped between the hosts. */
+    double pathDrops() {
+        return sum(Counter.LINK_DROPS, Counter.QUEUE_DROPS, Counter.NETWORK_DROPS);
+    }
+
+    /** Returns whether the row crossed a real path without a certain rate. An emulated link always counts its drops. */
+    boolean hasUnknownLinkRate() {
+        return Double.isNaN(get(Counter.LINK_UTILIZATION)) && Double.isNaN(get(Counter.LINK_DROPS));
+    }
+
+    /** Returns whether the row refutes the rate that was probed or specified, by sending far more. */
+    boolean exceedsLinkRate() {
+        return get(Counter.LINK_UTILIZATION) > MAX_LINK_UTILIZATION;
+    }
+
+    /** Returns whether the row refutes the RTT that was probed or specified, by a far lower latency. A fan-out may need only half of it. */
+    boolean undercutsRoundTrip() {
+        return get(Counter.MEDIAN_LATENCY) < MIN_LATENCY_IN_RTTS * get(Counter.RTT);
     }
 
     /** Returns the messages that are sent within one RTT; 0 without a delay. */
@@ -70,7 +95,7 @@ record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
     /** Returns whether the drops are those of a socket that its receiver did not read for long, and were retransmitted. */
     boolean overflowsInPauses() {
         return load == Load.SUSTAINED
-                && sum(Counter.RTT, Counter.LINK_DROPS, Counter.QUEUE_DROPS) == 0
+                && sum(Counter.RTT) + pathDrops() == 0
                 && get(Counter.RETRANSMISSIONS) > 0
                 && get(Counter.PACKETS) <= MAX_PACKETS_OF_SMALL_MESSAGE
                 && tail.valueNs() >= BUFFERED_MESSAGES * get(Counter.MESSAGE_INTERVAL);

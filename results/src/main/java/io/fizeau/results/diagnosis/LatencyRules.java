@@ -111,7 +111,7 @@ final class LatencyRules {
 
     private static Optional<Diagnosis> linkRate(final Evidence row) {
         return Diagnosis.when(
-                dominates(row, row.get(TRANSMISSION_TIME)) && !dominates(row, row.get(RTT)),
+                dominates(row, row.get(TRANSMISSION_TIME)) && !dominates(row, row.get(RTT)) && !row.exceedsLinkRate(),
                 Bottleneck.LINK_RATE,
                 "serialisation takes " + row.text(TRANSMISSION_TIME) + " of a p50 of " + row.text(MEDIAN_LATENCY));
     }
@@ -119,7 +119,8 @@ final class LatencyRules {
     private static Optional<Diagnosis> linkDelay(final Evidence row) {
         // The copies of a fan-out cross the link in one direction.
         final double delayNs = row.get(RTT) / (row.isFanOut() && row.get(Counter.RELAY_BUSY) >= 0 ? 2 : 1);
-        return Diagnosis.when(dominates(row, delayNs), Bottleneck.LINK_DELAY, roundTripsText(row));
+        return Diagnosis.when(
+                dominates(row, delayNs) && !row.undercutsRoundTrip(), Bottleneck.LINK_DELAY, roundTripsText(row));
     }
 
     private static Optional<Diagnosis> oneSide(final Evidence row) {
@@ -149,14 +150,11 @@ final class LatencyRules {
         // A timer adds idle time too, so a counter must point to a window.
         final boolean restartsSlowStart =
                 row.get(MESSAGE_INTERVAL) > row.get(Counter.RTO) && row.load() == Load.SUSTAINED;
-        final boolean isWindowSmall =
-                row.get(Counter.WINDOW_LIMITED) * row.get(MESSAGE_INTERVAL) >= MIN_WINDOW_WAIT_RTTS * row.get(RTT)
-                        || row.get(Counter.WINDOW_STALLS) >= MIN_WINDOW_STALLS_PER_MESSAGE
-                        || (row.get(Counter.WINDOW) > 0 && row.get(Counter.WINDOW) < row.get(WIRE_BYTES));
+        final boolean isWindowSmall = exceedsWindow(row);
         return Diagnosis.when(
                 (restartsSlowStart || isWindowSmall)
                         && dominates(row, waitNs)
-                        && row.get(SERVER_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION
+                        && row.sum(SERVER_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION
                         && row.drops() == 0
                         && row.sum(LINK_UTILIZATION) < CommonRules.MAX_UNQUEUED_LINK_UTILIZATION
                         && flights >= MIN_FLIGHTS
@@ -166,6 +164,13 @@ final class LatencyRules {
                         + (isWindowSmall
                                 ? ", and a message exceeds the window"
                                 : ", after an idle time that restarts slow start"));
+    }
+
+    /** Returns whether most messages are longer than the flow control window. */
+    static boolean exceedsWindow(final Evidence row) {
+        return row.get(Counter.WINDOW_LIMITED) * row.get(MESSAGE_INTERVAL) >= MIN_WINDOW_WAIT_RTTS * row.get(RTT)
+                || row.get(Counter.WINDOW_STALLS) >= MIN_WINDOW_STALLS_PER_MESSAGE
+                || (row.get(Counter.WINDOW) > 0 && row.get(Counter.WINDOW) < row.get(WIRE_BYTES));
     }
 
     private static Optional<Diagnosis> wakeUps(final Evidence row) {

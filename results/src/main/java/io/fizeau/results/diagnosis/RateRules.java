@@ -48,6 +48,9 @@ final class RateRules {
 
     private static final double FULL_WINDOW = 0.75;
 
+    /** Just below what Aeron uses of its window. If the path's rate is unknown, a lower fraction can also mean a full link. */
+    private static final double MIN_USED_WINDOW_OF_UNKNOWN_PATH = 0.7;
+
     /** A window stays closed during a retransmission, so under loss it can be the limit at this low a mean. */
     private static final double STALLED_WINDOW = 0.25;
 
@@ -90,7 +93,7 @@ final class RateRules {
     static Optional<Diagnosis> linkRate(final Evidence row) {
         final boolean overflows = row.get(QUEUE_DROPS) > row.get(LINK_DROPS);
         return Diagnosis.when(
-                row.get(LINK_UTILIZATION) >= (overflows ? OVERFLOWING_LINK : FULL_LINK),
+                row.get(LINK_UTILIZATION) >= (overflows ? OVERFLOWING_LINK : FULL_LINK) && !row.exceedsLinkRate(),
                 Bottleneck.LINK_RATE,
                 "the link's utilisation is " + row.text(LINK_UTILIZATION)
                         + (overflows ? ", and its queue overflows" : ""));
@@ -114,11 +117,14 @@ final class RateRules {
     }
 
     private static Optional<Diagnosis> window(final Evidence row) {
-        if (!(row.get(RTT) > 0 && row.get(SERVER_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION)) {
+        if (!(row.get(RTT) > 0) || row.get(SERVER_BUSY) >= CommonRules.MAX_IDLE_BUSY_FRACTION) {
             return Optional.empty();
         }
         final boolean hasLosses = row.drops() * row.messagesPerRtt() >= RARE_LOSSES;
         final double used = row.get(BYTES_PER_RTT) / row.get(WINDOW);
+        if (!hasLosses && isWindowOrLinkRate(row) && !(row.get(WINDOW_LIMITED) >= MIN_USED_WINDOW)) {
+            return Optional.empty();
+        }
         if ((row.get(CONNECTIONS) == 1 || row.isFanOut())
                 && row.get(CLIENT_BUSY) < CommonRules.SATURATED
                 && used >= (hasLosses ? FULL_WINDOW : MIN_USED_WINDOW)
@@ -130,11 +136,18 @@ final class RateRules {
                             + " Mbit/s"
                             + (used < FULL_WINDOW ? "; the sender gets " + Math.round(100 * used) + "% of that" : "")));
         }
+        // A slow server closes TCP's window too.
         return Diagnosis.when(
-                row.get(WINDOW_LIMITED) >= (hasLosses ? FULL_WINDOW : MIN_USED_WINDOW),
+                row.get(SERVER_BUSY) >= 0 && row.get(WINDOW_LIMITED) >= (hasLosses ? FULL_WINDOW : MIN_USED_WINDOW),
                 Bottleneck.WINDOW,
                 "TCP waits for the receive window or its send buffer for " + row.text(WINDOW_LIMITED)
                         + " of the time, while the server is idle");
+    }
+
+    /** Returns whether the window and a link of unknown rate would explain a row equally well. */
+    static boolean isWindowOrLinkRate(final Evidence row) {
+        final double used = row.get(BYTES_PER_RTT) / row.get(WINDOW);
+        return row.hasUnknownLinkRate() && used >= MIN_USED_WINDOW && used < MIN_USED_WINDOW_OF_UNKNOWN_PATH;
     }
 
     private static Optional<Diagnosis> loss(final Evidence row) {

@@ -6,7 +6,7 @@ import io.fizeau.results.suite.Metrics;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The load of an emulated link during a fork's measurement. Every predicate is false for a fork without these metrics.
+ * The load of the path, emulated or real, during a fork's measurement. Every predicate is false for a fork without these metrics.
  *
  * @param scores returns the score of a secondary result, by its label.
  */
@@ -14,13 +14,13 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** The fraction of the time in which the emulator's thread had packets to forward. */
     public static final Metric RELAY_BUSY = Metrics.fraction("link:relayBusy");
 
-    /** The fraction of the rate limit that the busier direction used; 0 without a rate limit. */
+    /** The fraction of its rate that the busier direction used; absent if the rate is unlimited or uncertain. */
     public static final Metric UTILIZATION = Metrics.fraction("link:utilization");
 
-    /** The bytes of the busier direction per configured RTT. */
+    /** The bytes of the busier direction per RTT. */
     public static final Metric BYTES_PER_RTT = Metric.descriptive("link:bytesPerRtt", "B");
 
-    /** The most that the transport can have in flight on a connection; 0 if that is unknown. */
+    /** The most that the transport can have in flight on a connection; absent if that is unknown. */
     public static final Metric WINDOW = Metric.descriptive("link:window", "B");
 
     /** The {@link #RELAY_BUSY} above which the emulator delays packets. */
@@ -38,9 +38,9 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
         return scores.applyAsDouble(metric.id());
     }
 
-    /** Returns whether the fork used an emulated link. */
+    /** Returns whether the fork used an emulated link, or a network with a delay or a known rate. */
     public boolean isPresent() {
-        return !Double.isNaN(get(UTILIZATION));
+        return get(RELAY_BUSY) >= 0 || get(UTILIZATION) >= 0 || get(BYTES_PER_RTT) > 0;
     }
 
     /** Returns whether the rate limit was the bottleneck. */

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
  * @param transports the requested transports.
  * @param skipped the transports that were skipped, with the reason.
  * @param hosts the hosts of a multi-host run, the client's first; otherwise empty.
+ * @param networkPath the real path to the server; empty if it is unknown, emulated or loopback.
  * @param forks the forks in execution order.
  * @param stopping the stopping rule of a sequential run; empty for a fixed number of rounds.
  * @param sweep the goal and result of a sweep; empty for any other run.
@@ -51,6 +52,7 @@ public record Manifest(
         List<ManifestTransport> transports,
         List<SkippedTransport> skipped,
         List<ManifestHost> hosts,
+        Optional<ManifestPath> networkPath,
         List<ForkEntry> forks,
         Optional<StoppingStatus> stopping,
         Optional<SweepResult> sweep,

@@ -72,6 +72,7 @@ final class ManifestReader {
                         .toList(),
                 skipped,
                 root.path("hosts").valueStream().map(ManifestReader::host).toList(),
+                networkPath(root.path("networkPath")),
                 forks(root.path("forks")),
                 stopping(root.path("stopping")),
                 sweep(root.path("sweep")),
@@ -139,7 +140,18 @@ final class ManifestReader {
 
     private static ManifestHost host(final JsonNode node) {
         return new ManifestHost(
-                text(node, "role"), text(node, "host"), text(node, "address"), text(node, "description"));
+                text(node, "role"),
+                text(node, "host"),
+                text(node, "address"),
+                text(node, "description"),
+                flag(node, "sharesKernel", false));
+    }
+
+    private static Optional<ManifestPath> networkPath(final JsonNode node) {
+        return node.isObject()
+                ? Optional.of(
+                        new ManifestPath(text(node, "spec"), text(node, "description"), flag(node, "probed", false)))
+                : Optional.empty();
     }
 
     private static ManifestTransport transport(final JsonNode node) {

@@ -56,6 +56,12 @@ public final class Notes {
     /** The command that lifts the {@link #BUFFER_CAP}. */
     public static final SideNote BUFFER_REMEDY = new SideNote("BufferRemedy");
 
+    /** The options that would set the transport's window, separated by commas; absent if the user has set one, or there is none. */
+    public static final Note UNSET_WINDOW_OPTIONS = new Note("unsetWindowOptions");
+
+    /** Whether the default window may overflow a queue: an unknown one, or that of the other direction. Absent on loopback. */
+    public static final Note WINDOW_LACKS_QUEUE = new Note("windowLacksQueue");
+
     /** The number of the load generator's threads. */
     public static final Note CLIENT_THREADS = new Note("clientThreads");
 

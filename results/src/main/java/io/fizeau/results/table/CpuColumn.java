@@ -4,6 +4,7 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetric;
@@ -77,7 +78,7 @@ final class CpuColumn {
         final double serverBusy =
                 RowMetrics.value(row, Counter.SERVER_BUSY.metric()).value();
         final boolean isPaced = OpenLoopMetrics.isOpenLoop(row)
-                || row.key().params().containsKey("impair")
+                || row.successfulForks().stream().map(LinkLoad::of).anyMatch(LinkLoad::isPresent)
                 || clientBusy + serverBusy < MIN_BUSY_FRACTION;
         return isPaced
                 && (isMostlyIdle(share(row, Metrics.CLIENT_CPU).value(), clientBusy)

@@ -74,6 +74,7 @@ final class RunDocument {
     Document abridged() {
         final RunHeader header = new RunHeader(run);
         final List<LabeledText> headerLines = variants();
+        LabeledText.of("path", List.of(header.path())).forEach(headerLines::add);
         final List<DocumentTable> tables = new ArrayList<>();
         for (final List<Scenario> scenarios : scenariosBySuite(evaluation)) {
             final OutcomeTable table = new OutcomeTable(evaluation, scenarios);
@@ -168,6 +169,7 @@ final class RunDocument {
 
     private List<LabeledText> sharedNotes(final ProfileTables profileTables) {
         final List<LabeledText> lines = new ArrayList<>();
+        LabeledText.of("note", List.of(new RunHeader(run).sharedKernel())).forEach(lines::add);
         LabeledText.of("note", VariantSummary.warnings(run.manifest())).forEach(lines::add);
         LabeledText.of("note", DerivedSettings.identicalRows(evaluation)).forEach(lines::add);
         DerivedSettings.lines(run).forEach(lines::add);

@@ -10,6 +10,7 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.HostDescription;
 import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.ManifestHost;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Variant;
@@ -119,6 +120,7 @@ final class RunHeader {
                         new LabeledText("when", Document.joinNonEmpty("; ", startAndDuration(), build())),
                         new LabeledText("machine", machine()),
                         new LabeledText("network", network()),
+                        new LabeledText("path", path()),
                         new LabeledText("stalls", stalls()))
                 .filter(line -> !line.text().isEmpty())
                 .toList();
@@ -181,6 +183,20 @@ final class RunHeader {
         return manifest.hosts().stream()
                 .map(host -> host.role() + ' ' + host.name() + ' ' + host.address() + ", " + host.description())
                 .collect(Collectors.joining("; "));
+    }
+
+    /** Returns the real path to the server, and how the run knew it; empty if it did not. */
+    String path() {
+        return manifest.networkPath()
+                .map(path -> path.description() + (path.probed() ? " (probed)" : " (from --path)"))
+                .orElse("");
+    }
+
+    /** Returns a note if the hosts are not separate machines; otherwise empty. */
+    String sharedKernel() {
+        return manifest.hosts().stream().anyMatch(ManifestHost::sharesKernel)
+                ? "The hosts share one kernel, as two containers on a node do, so they compete for its CPUs, and their path may lack a NIC."
+                : "";
     }
 
     /** Returns the mean fraction of time for which the host stalled the forks; NaN if none recorded stalls. */

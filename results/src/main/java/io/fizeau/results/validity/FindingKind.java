@@ -87,6 +87,12 @@ public record FindingKind(String name, FindingCategory category) {
     /** The kernel granted a smaller socket buffer than the transport requested, and that buffer limits the row. */
     public static final FindingKind BUFFER_CAPPED = new FindingKind("BUFFER_CAPPED", FindingCategory.HOST);
 
+    /** A window that the user has not set limits the row, or may overflow a queue of unknown size. */
+    public static final FindingKind DEFAULT_WINDOW = new FindingKind("DEFAULT_WINDOW", FindingCategory.SETUP);
+
+    /** The row is faster than the path that was probed or specified allows. */
+    public static final FindingKind PATH_CONTRADICTED = new FindingKind("PATH_CONTRADICTED", FindingCategory.LINK);
+
     /** The load generator's own schedule lag is most of the p99 of the response time. */
     public static final FindingKind GENERATOR_LAG = new FindingKind("GENERATOR_LAG", FindingCategory.NOISE);
 

@@ -6,6 +6,7 @@ import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.ManifestHost;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
@@ -33,16 +34,24 @@ final class HostRules {
      * measures the scheduler.
      */
     static Stream<Finding> spinningThreads(final Run run, final Row row) {
+        // The second host runs the server.
+        final boolean sharesKernel = run.manifest().hosts().stream().limit(2).anyMatch(ManifestHost::sharesKernel);
         return row.successfulForks().stream()
                 .map(ForkResult::entry)
-                .flatMap(HostRules::spinningThreads)
+                .flatMap(fork -> spinningThreads(fork, sharesKernel))
                 .distinct();
     }
 
-    private static Stream<Finding> spinningThreads(final ForkEntry fork) {
+    private static Stream<Finding> spinningThreads(final ForkEntry fork, final boolean sharesKernel) {
         final Map<Note, String> notes = fork.notes();
         final Map<String, Integer> spinningThreadsByRole = new LinkedHashMap<>();
-        final boolean hasServerHost = notes.containsKey(Notes.SERVER_ALLOWED_CPUS);
+        final String serverCpus = notes.get(Notes.SERVER_ALLOWED_CPUS);
+        final boolean hasServerHost =
+                serverCpus != null && !(sharesKernel && serverCpus.equals(notes.get(Notes.ALLOWED_CPUS)));
+        final String clientCpu = notes.getOrDefault(Notes.CPU.client(), "");
+        final boolean isOnOneCpu = (serverCpus == null || sharesKernel)
+                && clientCpu.matches("\\d+")
+                && clientCpu.equals(notes.get(Notes.CPU.server()));
         final Map<String, Integer> onServerHost = hasServerHost ? new LinkedHashMap<>() : spinningThreadsByRole;
         if (SPIN.equals(notes.get(Notes.WAITS.client()))) {
             final int threads = Math.max(1, parseCount(notes.get(Notes.CLIENT_THREADS)));
@@ -62,11 +71,11 @@ final class HostRules {
         addDriver(spinningThreadsByRole, ForkSide.CLIENT, notes);
         addDriver(onServerHost, ForkSide.SERVER, notes);
         final Stream<Finding> ofClientHost =
-                onOneHost(spinningThreadsByRole, notes, Notes.ALLOWED_CPUS, Notes.USABLE_CORES);
+                onOneHost(spinningThreadsByRole, notes, Notes.ALLOWED_CPUS, Notes.USABLE_CORES, isOnOneCpu);
         return hasServerHost
                 ? Stream.concat(
                         ofClientHost,
-                        onOneHost(onServerHost, notes, Notes.SERVER_ALLOWED_CPUS, Notes.SERVER_USABLE_CORES))
+                        onOneHost(onServerHost, notes, Notes.SERVER_ALLOWED_CPUS, Notes.SERVER_USABLE_CORES, false))
                 : ofClientHost;
     }
 
@@ -75,7 +84,8 @@ final class HostRules {
             final Map<String, Integer> spinningThreadsByRole,
             final Map<Note, String> notes,
             final Note allowedCpus,
-            final Note usableCores) {
+            final Note usableCores,
+            final boolean isOnOneCpu) {
         final int count = spinningThreadsByRole.values().stream()
                 .mapToInt(Integer::intValue)
                 .sum();
@@ -86,11 +96,9 @@ final class HostRules {
         if (allowedCpuCount > 0 && count > allowedCpuCount) {
             return Stream.of(oversubscribed(count, roles, allowedCpuCount));
         }
-        final String clientCpu = notes.getOrDefault(Notes.CPU.client(), "");
-        final boolean isShared = !notes.containsKey(Notes.SERVER_ALLOWED_CPUS)
-                && clientCpu.matches("\\d+")
-                && clientCpu.equals(notes.get(Notes.CPU.server()));
-        if (isShared && SPIN.equals(notes.get(Notes.WAITS.client())) && SPIN.equals(notes.get(Notes.WAITS.server()))) {
+        if (isOnOneCpu
+                && SPIN.equals(notes.get(Notes.WAITS.client()))
+                && SPIN.equals(notes.get(Notes.WAITS.server()))) {
             return Stream.of(oversubscribed(2, "1 client, 1 server", 1));
         }
         final int coreCount = parseCount(notes.get(usableCores));

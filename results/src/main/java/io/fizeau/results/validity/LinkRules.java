@@ -1,8 +1,10 @@
 package io.fizeau.results.validity;
 
 import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.LinkLoad;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Notes;
@@ -20,10 +22,11 @@ final class LinkRules {
 
     private LinkRules() {}
 
-    /** Returns whether any fork of the row ran over an impaired link. */
+    /** Returns whether any fork of the row ran over an impaired link, or over a network that lost packets. */
     static boolean isImpaired(final Row row) {
         return row.forks().stream().anyMatch(fork -> !NO_IMPAIRMENT.contains(fork.note(Notes.IMPAIRMENT)))
-                || !NO_IMPAIRMENT.contains(row.key().param("impair"));
+                || !NO_IMPAIRMENT.contains(row.key().param("impair"))
+                || RowMetrics.value(row, Counter.NETWORK_DROPS.metric()).forks().max() > 0;
     }
 
     static Stream<Finding> findings(final Run run, final Row row) {

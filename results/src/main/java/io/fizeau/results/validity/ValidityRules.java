@@ -1,5 +1,6 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
@@ -56,12 +57,16 @@ final class ValidityRules {
             HostRules::spinningThreads,
             HostRules::throttling,
             HostRules::cappedBuffers,
+            ValidityRules::checkDefaultWindow,
+            ValidityRules::checkPath,
             ValidityRules::checkTimeSlicing,
             ValidityRules::checkWarmUp,
             exceptJars(ValidityRules::checkBatches),
             ValidityRules::checkFallbacks);
 
     private static final String NO_STEADY_STATE = "no steady state, because {reason}: ";
+
+    private static final String NO_VERDICT = ", so it has no verdict against another transport: ";
 
     /** Whole messages always fill more than half of a batch. */
     private static final double MIN_BATCH_FILL = 1.0 / 3;
@@ -131,6 +136,44 @@ final class ValidityRules {
                         NumberFormats.bytes(Math.round(flushedBytes)),
                         NumberFormats.bytes(Math.round(batchBytes))))
                 : Stream.empty();
+    }
+
+    /** A capped buffer has its own finding, because no option can enlarge that window. */
+    private static Stream<Finding> checkDefaultWindow(final Run run, final Row row) {
+        final String options =
+                notes(row, Notes.UNSET_WINDOW_OPTIONS).findFirst().orElse("").replace(",", " and ");
+        if (options.isEmpty() || HostRules.cappedBuffers(run, row).findAny().isPresent()) {
+            return Stream.empty();
+        }
+        if (Diagnosis.isLimitedByWindow(row)) {
+            return Stream.of(Finding.warning(
+                    FindingKind.DEFAULT_WINDOW,
+                    "its default window limits it on this path" + NO_VERDICT + "set {options} in its spec",
+                    options));
+        }
+        if (Diagnosis.mayBeLimitedByWindow(row)) {
+            return Stream.of(Finding.warning(
+                    FindingKind.DEFAULT_WINDOW,
+                    "its default window or the path's unknown rate limits it" + NO_VERDICT
+                            + "set {options} in its spec",
+                    options));
+        }
+        return notes(row, Notes.WINDOW_LACKS_QUEUE).anyMatch(Boolean::parseBoolean)
+                        && Diagnosis.mayBeLimitedByQueueDrops(row)
+                ? Stream.of(Finding.warning(
+                        FindingKind.DEFAULT_WINDOW,
+                        "its default window may overflow a queue of the path" + NO_VERDICT
+                                + "set pathQueue or {options} in its spec",
+                        options))
+                : Stream.empty();
+    }
+
+    private static Stream<Finding> checkPath(final Run run, final Row row) {
+        return run.manifest().networkPath().flatMap(path -> Diagnosis.pathContradiction(row)).stream()
+                .map(contradiction -> Finding.warning(
+                        FindingKind.PATH_CONTRADICTED,
+                        "{contradiction}, so the path is wrong or has changed, and windows may be missized: probe or specify it again",
+                        contradiction));
     }
 
     private static Stream<Finding> checkFallbacks(final Run run, final Row row) {

@@ -7,6 +7,7 @@ import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import java.nio.file.Path;
@@ -77,6 +78,38 @@ class HostLimitsTest {
             assertThat(out).as(name).contains("buffer capped", "REMEDY").doesNotContain("slower", "faster");
         } else {
             assertThat(out).as(name).contains("x slower").doesNotContain("REMEDY");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "the default window is full, windowBytes, 110000, 0.4, true",
+        "the user has set the window, '', 110000, 0.4, false",
+        "the link is full, windowBytes, 110000, 0.95, false"
+    })
+    void shouldWithholdTheVerdictIfADefaultWindowIsTheBottleneck(
+            String name, String unsetOptions, double bytesPerRtt, double utilization, boolean isWithheld) {
+        SuiteRunBuilder run = new SuiteRunBuilder(folder.resolve("run"))
+                .counters(Map.of(
+                        Counter.CLIENT_BUSY.metric(), 0.1,
+                        Counter.CONNECTIONS.metric(), 1.0,
+                        Counter.RTT.metric(), 2e7,
+                        Counter.WINDOW.metric(), 131_072.0,
+                        Counter.BYTES_PER_RTT.metric(), bytesPerRtt,
+                        Counter.LINK_UTILIZATION.metric(), utilization))
+                .row(StoredSuites.ONE_WAY, Map.of(), 3)
+                .row(StoredSuites.ONE_WAY, Map.of("transport", "aeron-udp"), 1);
+        run.folder().note(Notes.UNSET_WINDOW_OPTIONS.name(), unsetOptions);
+
+        String out = execute("show", run.write()).out().replaceAll("\\s+", " ");
+
+        if (isWithheld) {
+            assertThat(out)
+                    .as(name)
+                    .contains("default window", "set windowBytes")
+                    .doesNotContain("slower", "faster");
+        } else {
+            assertThat(out).as(name).contains("x slower").doesNotContain("default window");
         }
     }
 

@@ -16,6 +16,15 @@ class DiagnosisTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             SATURATING, LINK_RATE, LINK_UTILIZATION=0.99 RTT=2e7 QUEUE_DROPS=0.01
+            # The row refutes the probed rate.
+            SATURATING, UNKNOWN, LINK_UTILIZATION=1.3 RTT=2e7
+            CLOSED_LOOP, UNKNOWN, RTT=1e6 TRANSMISSION_TIME=4e7 MEDIAN_LATENCY=2.1e7 LINK_UTILIZATION=1.9
+            # The row refutes the specified RTT.
+            CLOSED_LOOP, UNKNOWN, RTT=2e6 MEDIAN_LATENCY=1.6e4
+            # A real network, and an external server without counters.
+            SATURATING, LOSS, RTT=2e6 NETWORK_DROPS=0.03 UNSENT_BYTES=5e4
+            SATURATING, WINDOW, RTT=2e7 WINDOW=131072 BYTES_PER_RTT=110000 SERVER_BUSY=NaN
+            SATURATING, UNKNOWN, RTT=2e7 WINDOW_LIMITED=0.9 SERVER_BUSY=NaN
             SATURATING, CLIENT_WINDOW, CLIENT_WINDOW=64 WINDOW_GAIN=1.7
             # The cluster saturates at 84% of the window.
             SATURATING, UNKNOWN, CLIENT_WINDOW=64 WINDOW_GAIN=1.68
@@ -25,6 +34,9 @@ class DiagnosisTest {
             SATURATING, SENDER, MESSAGE_INTERVAL=9 HARNESS_TIME=1 CLIENT_BUSY=1
             SATURATING, WINDOW, RTT=2e7 WINDOW=131072 BYTES_PER_RTT=110000
             SATURATING, WINDOW, RTT=2e7 WINDOW_LIMITED=0.9 UNREAD_BYTES=0
+            # A link of unknown rate may be full.
+            SATURATING, UNKNOWN, RTT=2e7 WINDOW=131072 BYTES_PER_RTT=75000
+            SATURATING, WINDOW, RTT=2e7 WINDOW=131072 BYTES_PER_RTT=75000 LINK_UTILIZATION=0.3
             # The library has enlarged its window.
             SATURATING, UNKNOWN, RTT=2e7 WINDOW=131072 BYTES_PER_RTT=400000
             # A slow reader also shows as rwnd_limited, whether it computes or blocks.

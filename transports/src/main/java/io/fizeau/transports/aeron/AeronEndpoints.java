@@ -8,7 +8,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.address.PortRange;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.core.host.AllowedPorts;
 import java.util.function.Function;
 import org.agrona.concurrent.status.CountersReader;
 
@@ -42,11 +42,11 @@ final class AeronEndpoints {
 
     /**
      * Opens a channel. If one of its parameters is an address with port 0, that port comes from {@link
-     * AdmittedPorts#range()}. Unlike a driver's wildcard port range, this also applies to an external driver, and skips the
+     * AllowedPorts#range()}. Unlike a driver's wildcard port range, this also applies to an external driver, and skips the
      * ports of other processes.
      */
     static <T> T openInPortRange(final String channel, final String parameter, final Function<String, T> opener) {
-        final PortRange ports = AdmittedPorts.range();
+        final PortRange ports = AllowedPorts.range();
         final ChannelUri uri = ChannelUri.parse(channel);
         if (ports.isAny() || !uri.containsKey(parameter)) {
             return opener.apply(channel);

@@ -9,8 +9,8 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.SocketBuffer;
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.PathCapacity;
 import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
@@ -207,7 +207,7 @@ public final class AeronUdp extends AeronTransport {
      * Derives the window from {@code pathBytes}, and enlarges the socket buffers and the term length to fit the window.
      */
     private static Settings resolveWindow(final Settings settings) {
-        final int pathBytes = NetworkPath.of(settings)
+        final int pathBytes = PathCapacity.of(settings)
                 .map(path -> (int) Math.min(path.fixedWindowBytes(), MAX_DERIVED_WINDOW_BYTES))
                 .orElse(0);
         final int targetBytes = settings.isExplicit(WINDOW) || pathBytes == 0

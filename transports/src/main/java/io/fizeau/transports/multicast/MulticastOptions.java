@@ -3,7 +3,7 @@ package io.fizeau.transports.multicast;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.address.PortRange;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
@@ -117,7 +117,7 @@ public record MulticastOptions(String interfaceText, HostPort group) {
         if (group.port() != 0) {
             return group.port();
         }
-        final PortRange ports = AdmittedPorts.range();
+        final PortRange ports = AllowedPorts.range();
         if (!ports.isAny()) {
             return ports.last(); // the unicast ports of all hosts start at the other end
         }

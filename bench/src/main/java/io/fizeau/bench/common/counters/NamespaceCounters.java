@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 
@@ -72,14 +73,13 @@ public final class NamespaceCounters implements AutoCloseable {
      */
     public CounterSet sentFrom(final InetAddress address) {
         try {
-            final NetworkInterface device = NetworkInterface.getByInetAddress(address);
-            // An alias such as eth0:1 has no counters of its own.
-            final String name = device == null ? "" : device.getName().replaceFirst(":.*", "");
+            final Optional<NetworkInterface> device = DeviceTraffic.deviceOf(address);
+            final String name = device.map(DeviceTraffic::nameOf).orElse("");
             final long packets = sentPackets().values().getOrDefault(name, 0L);
-            if (device == null || device.isLoopback() || packets == 0) {
+            if (device.isEmpty() || packets == 0) {
                 return CounterSet.unavailable("no device sent packets from " + address.getHostAddress());
             }
-            final byte[] hardwareAddress = device.getHardwareAddress();
+            final byte[] hardwareAddress = device.get().getHardwareAddress();
             final boolean isEthernet = hardwareAddress != null && hardwareAddress.length == ETHERNET_ADDRESS_BYTES;
             final long bytes = sentBytes().values().getOrDefault(name, 0L);
             return CounterSet.of(

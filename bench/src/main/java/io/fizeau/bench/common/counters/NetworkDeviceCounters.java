@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Reads the bytes transmitted per network device in this process's network namespace from {@code /proc/net/dev}. On
+ * Reads the traffic per network device in this process's network namespace from {@code /proc/net/dev}. On
  * a single-device link, the count covers both directions, including IP and transport headers and ACKs.
  */
 final class NetworkDeviceCounters {
@@ -22,6 +22,14 @@ final class NetworkDeviceCounters {
     /** Returns the transmitted packets. With segmentation offload, as on loopback, one may hold many segments. */
     static CounterSet sentPackets(final String text) {
         return column(text, TX_BYTES_FIELD + 1);
+    }
+
+    static CounterSet receivedBytes(final String text) {
+        return column(text, 0);
+    }
+
+    static CounterSet receivedPackets(final String text) {
+        return column(text, 1);
     }
 
     private static CounterSet column(final String text, final int field) {

@@ -30,6 +30,9 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** The property with the path of the emulated link's control socket. */
     public static final String LINK_PROPERTY = LinkControlServer.PROPERTY;
 
+    /** The property with the network path to a server on another host, in the syntax of {@code --path}. */
+    public static final String PATH_PROPERTY = "fizeau.path";
+
     /** The property with the path of the converted trace that a fork replays. */
     public static final String REPLAY_PROPERTY = "fizeau.replay";
 
@@ -56,6 +59,11 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** Returns the time by which an open loop in this fork prolongs its last warm-up iteration. */
     public static Duration windowOffset() {
         return Duration.ofMillis(Long.getLong(WINDOW_OFFSET_MS_PROPERTY, 0));
+    }
+
+    /** Returns the text of {@link #PATH_PROPERTY}; empty if the path is unknown or emulated. */
+    public static Optional<String> networkPath() {
+        return Optional.ofNullable(System.getProperty(PATH_PROPERTY));
     }
 
     /** Returns the converted trace, or empty if the run replays none. */

@@ -67,6 +67,9 @@ final class ExperimentCommand implements Callable<Integer> {
     @Option(names = "--heartbeat", hidden = true)
     private boolean expectsHeartbeat;
 
+    @Option(names = "--probed", hidden = true)
+    private boolean isPathProbed;
+
     @Option(names = "--part", hidden = true, split = "/")
     private @Nullable List<Integer> part;
 
@@ -204,6 +207,7 @@ final class ExperimentCommand implements Callable<Integer> {
                 Optional.ofNullable(resolvedExperiment),
                 List.copyOf(bundledPlugins),
                 expectsHeartbeat,
+                isPathProbed,
                 numbers.get(0),
                 numbers.get(1));
     }

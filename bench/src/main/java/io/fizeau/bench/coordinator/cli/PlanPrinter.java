@@ -6,6 +6,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NODES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NO_SLICES;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
@@ -14,6 +15,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPEED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
@@ -24,13 +26,17 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.doctor.Diagnostics;
+import io.fizeau.bench.coordinator.doctor.PathDiagnostics;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
+import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.Presets;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.jar.JarPlan;
 import io.fizeau.bench.coordinator.plan.Plan;
+import io.fizeau.bench.coordinator.plan.ProbeTraffic;
 import io.fizeau.bench.coordinator.plan.RowPlan;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
 import io.fizeau.bench.coordinator.plan.Slicing;
@@ -51,6 +57,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
+import io.fizeau.bench.fork.fixture.PathSyntax;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -112,7 +119,8 @@ final class PlanPrinter implements RunListener {
         printSummary(plan, variants, eta);
         if (plan.rows() instanceof SuitePlan) {
             println(Diagnostics.loadSummary());
-            if (plan.servers().noneMatch(ServerLocation::isExternal)
+            if (plan.server().hosts().isEmpty()
+                    && plan.servers().noneMatch(ServerLocation::isExternal)
                     && plan.rows().transports().stream().noneMatch(ConfiguredTransport::isClientOnly)) {
                 println("Default CPU affinity: " + CpuPlacement.describeDefault() + '.');
             }
@@ -134,12 +142,37 @@ final class PlanPrinter implements RunListener {
         } else {
             printRounds(plan, eta);
         }
+        printPath(plan);
         printVariants(plan, variants);
         LabeledText.byReason("Not measured", plan.rows().skipped().entrySet().stream())
                 .forEach(entry -> println(entry.label() + ": " + entry.text()));
         LabeledText.byReason("Not compared", plan.rows().uncompared().entrySet().stream())
                 .forEach(entry -> println(entry.label() + ": " + entry.text()));
         plan.rows().notes().forEach(note -> println("Note: " + note));
+    }
+
+    private void printPath(final Plan plan) {
+        final Experiment experiment = plan.experiment();
+        if (experiment.has(PATH)) {
+            println("Path: " + PathSyntax.describe(experiment.path())
+                    + (context.dispatch().isPathProbed() ? " (probed)" : " (from --path)"));
+        } else if (!plan.probeTraffic().isEmpty()) {
+            println(
+                    "Path: probed with " + ProbeTraffic.protocols(plan.probeTraffic())
+                            + " for a few seconds before the first fork, unless --path specifies it; a slow one lengthens the forks");
+        }
+    }
+
+    /** The default run between hosts lacks the table of loss recovery, which needs an emulated link. */
+    @Override
+    public void onReport(final Plan plan) {
+        final Experiment experiment = plan.experiment();
+        if (experiment.has(PATH)
+                && experiment.isDefault(SUITES)
+                && experiment.kind() == ExperimentKind.SUITES
+                && experiment.selectedPreset().name().equals(Presets.OVERVIEW)) {
+            println(PathDiagnostics.recoveryHint(experiment.path()));
+        }
     }
 
     private void printSweep(final Plan plan, final EtaEstimator eta) {

@@ -87,7 +87,8 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
      * Runs all checks. One thread spins for under two seconds, and then two threads measure the core-to-core latency
      * and the network emulators for about two seconds.
      *
-     * @param nic the name of the measured network interface; empty for that of the default route.
+     * @param nic the interface that connects this host to the others of a run, between which no link is emulated. For a single
+     *     host it is empty, and that of the default route counts.
      * @return the findings, grouped by subject.
      */
     public List<DiagnosticFinding> findings(final String nic) {
@@ -100,7 +101,9 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
         findings.addAll(hostDiagnostics.tools());
         IsolatedCpus.near(nic, files).map(Diagnostics::isolatedCpusFinding).ifPresent(findings::add);
         findings.addAll(TransportDiagnostics.findings());
-        findings.addAll(LinkDiagnostics.findings());
+        if (nic.isEmpty()) {
+            findings.addAll(LinkDiagnostics.findings());
+        }
         return findings;
     }
 

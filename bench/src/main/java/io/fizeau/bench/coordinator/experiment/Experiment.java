@@ -9,6 +9,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.JAVA;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.JVM_ARGS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LABEL;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NODES;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PLUGIN;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PORTS;
@@ -25,6 +26,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.VIA;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WARMUP;
 
 import io.fizeau.bench.common.settings.JvmOptions;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.core.address.PortRange;
 import java.util.ArrayList;
@@ -230,14 +232,13 @@ public final class Experiment {
         return preset.name().equals(Presets.QUICK) ? preset : preset.withDefaults(Presets.read(Presets.QUICK));
     }
 
-    /** Returns whether this experiment selects what to measure, or where. */
+    /** Returns whether this experiment selects what to measure. */
     public boolean selectsAnything() {
         return kind != ExperimentKind.SUITES
                 || !Stream.of(SUITES, TRANSPORTS, SIZES, RATES, IMPAIR, REPLAY, PAYLOAD, AGAINST, PLUGIN, SERVER)
                         .allMatch(this::isDefault)
                 || !declaredVariants.isEmpty()
-                || !perSuite.isEmpty()
-                || isRemote();
+                || !perSuite.isEmpty();
     }
 
     /** Returns whether a key has its default value, set or not. */
@@ -258,6 +259,11 @@ public final class Experiment {
     /** Returns the ports on which the processes of all hosts may accept inbound traffic. */
     public PortRange ports() {
         return get(PORTS);
+    }
+
+    /** Returns the path that the user has stated or the probe has found, or else {@link NetworkPath#NONE}. */
+    public NetworkPath path() {
+        return get(PATH).orElse(NetworkPath.NONE);
     }
 
     /** Returns whether commands reach the hosts by srun instead of ssh. */

@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.fork.fixture.PathSyntax;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.core.address.PortRange;
 import io.fizeau.core.settings.RequestOptions;
@@ -268,6 +270,16 @@ public final class ExperimentKeys {
             "HOST",
             "the ssh host names of the client and the server, such as localhost,box2; HOST=ADDRESS"
                     + " selects the IP address to use on that host");
+    public static final ExperimentKey<Optional<NetworkPath>> PATH = register(
+            "path",
+            FOR_TRANSPORTS,
+            OptionGroup.HOSTS,
+            ValueType.<Optional<NetworkPath>>single(
+                    Optional.empty(),
+                    (name, text) -> Optional.of(PathSyntax.parse(text)),
+                    path -> PathSyntax.format(path.orElseThrow())),
+            "PATH",
+            "the network path to the server, such as delay=10ms:rate=100mbit, with the one-way delay; default: probed with --hosts or --slurm");
     public static final ExperimentKey<String> VIA = register(
             "via",
             FOR_TRANSPORTS,
@@ -281,7 +293,7 @@ public final class ExperimentKeys {
             OptionGroup.HOSTS,
             ValueType.single(PortRange.ANY, (name, text) -> PortRange.parse(text), PortRange::toString),
             "FIRST-LAST",
-            "the TCP and UDP ports that the firewalls of all hosts admit, such as 9000-9099; default: ephemeral ports");
+            "the TCP and UDP ports that the firewalls of all hosts allow, such as 9000-9099; default: ephemeral ports");
 
     public static final ExperimentKey<Integer> SLURM = register(
             "slurm",

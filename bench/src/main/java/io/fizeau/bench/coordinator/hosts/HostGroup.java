@@ -11,7 +11,7 @@ import io.fizeau.bench.server.RoleRequest;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.file.ScratchDirectory;
@@ -349,7 +349,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         request.payloadFile()
                 .ifPresent(file -> launcherArguments.add(
                         "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + path(target.host(), file)));
-        launcherArguments.addAll(AdmittedPorts.jvmOptions(request.ports()));
+        launcherArguments.addAll(AllowedPorts.jvmOptions(request.ports()));
         launcherArguments.add(SafepointLog.jvmOption(Path.of(target.host().workDirectory())));
         launcherArguments.addAll(jvm.arguments());
         launcherArguments.add(main.mainClass().getName());

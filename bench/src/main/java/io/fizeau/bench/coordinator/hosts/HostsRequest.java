@@ -1,10 +1,12 @@
 package io.fizeau.bench.coordinator.hosts;
 
+import io.fizeau.bench.coordinator.plan.ProbeTraffic;
 import io.fizeau.core.address.PortRange;
 import io.fizeau.core.registry.TransportSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The requirements of a run on several hosts. They are also its allowlist: the coordinator starts a server only with
@@ -14,6 +16,7 @@ import java.util.Optional;
  *     {@code NAME=ADDRESS} selects the network to measure.
  * @param usesSlurm whether commands reach the hosts by srun instead of ssh.
  * @param ports the ports on which every host may accept inbound traffic.
+ * @param probeTraffic what the probe of the path may send; empty for no probe.
  * @param files the local jars and class directories to install on every host: other builds, and each class path entry
  *     of each plug-in. This build is always installed.
  * @param payloadFile the samples from which servers generate responses; one of {@code files}.
@@ -26,6 +29,7 @@ public record HostsRequest(
         List<String> hosts,
         boolean usesSlurm,
         PortRange ports,
+        Set<ProbeTraffic> probeTraffic,
         List<Path> files,
         Optional<Path> payloadFile,
         List<RequestedJvm> jvms,
@@ -35,6 +39,7 @@ public record HostsRequest(
     /** Copies the lists without duplicates. An empty list of JVMs selects {@link RequestedJvm#DEFAULT}. */
     public HostsRequest {
         hosts = List.copyOf(hosts);
+        probeTraffic = Set.copyOf(probeTraffic);
         files = files.stream()
                 .map(file -> file.toAbsolutePath().normalize())
                 .distinct()
@@ -46,5 +51,21 @@ public record HostsRequest(
         transports = List.copyOf(transports);
         serverCpus = serverCpus.stream().distinct().toList();
         outputDirectory = outputDirectory.toAbsolutePath();
+    }
+
+    /** Returns the request of a command that starts no server, and probes the path with all kinds of traffic. */
+    public static HostsRequest ofProbe(
+            final List<String> hosts, final boolean usesSlurm, final PortRange ports, final Path outputDirectory) {
+        return new HostsRequest(
+                hosts,
+                usesSlurm,
+                ports,
+                Set.of(ProbeTraffic.values()),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                outputDirectory);
     }
 }

@@ -38,6 +38,8 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
             CommonOptions.SENDS.name(),
             CommonOptions.BATCH_BYTES.name(),
             CommonOptions.THREADING.name(),
+            CommonOptions.PATH_BYTES.name(),
+            CommonOptions.PATH_QUEUE.name(),
             "connectTimeout",
             "driverThreading");
 

@@ -1,10 +1,13 @@
 package io.fizeau.bench.coordinator.hosts;
 
 import io.fizeau.bench.common.settings.LaunchSettings;
+import io.fizeau.bench.coordinator.plan.ProbeTraffic;
+import io.fizeau.bench.coordinator.probe.LockMode;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunReports;
-import io.fizeau.core.address.PortRange;
+import io.fizeau.bench.coordinator.source.RunContext;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.cli.ExitStatus;
@@ -17,14 +20,15 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToIntBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MultiHostRun {
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(60);
-    private static final List<String> HOST_OPTIONS = List.of("--hosts", "--via");
     private static final String HEARTBEAT_OPTION = "--heartbeat";
 
     private MultiHostRun() {}
@@ -43,17 +46,19 @@ public final class MultiHostRun {
      * Prepares the hosts, runs a command on the client's host, and waits for it to exit.
      *
      * @param experiment the resolved experiment that the run folder stores, in YAML.
-     * @param command returns the launcher's arguments, such as {@code run FILE}, once the hosts are prepared. After the
+     * @param command returns the launcher's arguments, such as {@code run FILE}, once the hosts are prepared and
+     *     their path is probed. After the
      *     first argument, this method inserts {@code --out}, {@code --resolved-experiment}, {@code --control-socket} and, for a remote
      *     client, {@code --heartbeat}.
      * @return the command's exit status.
-     * @throws TransportException if a host cannot take part. No process is left running.
+     * @throws TransportException if a host cannot take part, or a firewall blocks the path. No process is left running.
      */
     public static int run(
             final HostsRequest request,
-            final LaunchSettings settings,
+            final RunContext context,
             final String experiment,
-            final Function<ClientFiles, List<String>> command) {
+            final BiFunction<ClientFiles, Optional<NetworkPath>, List<String>> command) {
+        final LaunchSettings settings = context.settings();
         final List<String> names = request.hosts();
         if (request.usesSlurm() && !HostShell.isLocal(names.get(0).split("=", 2)[0], RemoteLauncher.SRUN)) {
             throw TransportException.badRequest(
@@ -72,46 +77,65 @@ public final class MultiHostRun {
         try (HostGroup hosts = new HostGroup(request, settings)) {
             runningHosts.set(hosts);
             printHosts(hosts, console);
-            // The hook is alive if shutdown began while connecting.
+            // The hook is alive if shutdown has begun.
+            final Optional<NetworkPath> path =
+                    shutdownHook.isAlive() ? Optional.empty() : probe(hosts, request, context);
             return shutdownHook.isAlive()
                     ? ExitStatus.INTERRUPTED
-                    : measure(hosts, command.apply(hosts), experiment, request.outputDirectory(), console);
+                    : measure(hosts, command.apply(hosts, path), experiment, request.outputDirectory(), console);
         } finally {
             finished.countDown();
             removeShutdownHook(shutdownHook);
         }
     }
 
+    private static Optional<NetworkPath> probe(
+            final HostGroup hosts, final HostsRequest request, final RunContext context) {
+        if (request.probeTraffic().isEmpty()) {
+            return Optional.empty();
+        }
+        context.out()
+                .println("Probing the path with " + ProbeTraffic.protocols(request.probeTraffic())
+                        + " for a few seconds; --path skips this");
+        try (HostPaths paths = new HostPaths(
+                hosts.all(), request, context.shouldWait() ? LockMode.WAIT : LockMode.TRY, context::showWaiting)) {
+            final List<String> blocked = paths.blocked();
+            if (!blocked.isEmpty()) {
+                throw TransportException.badRequest(String.join(". ", blocked));
+            }
+            return paths.measure();
+        }
+    }
+
     /**
-     * Runs the current command line on each host sequentially, and prints its output.
+     * Runs a command on each host sequentially and prints its output, and then probes the paths between the hosts.
      *
+     * @param command returns the launcher's arguments, given the host's address.
+     * @param pathReport takes the sentences about blocked traffic, and the path to the second host unless all is blocked.
+     *     It returns an exit status, and is not called for a single host.
      * @return the highest exit status.
      * @throws TransportException if a host is unreachable or has no Java.
      */
-    public static int runOnEach(final List<String> names, final boolean usesSlurm, final LaunchSettings settings) {
+    public static int runOnEach(
+            final HostsRequest request,
+            final LaunchSettings settings,
+            final Function<String, List<String>> command,
+            final ToIntBiFunction<List<String>, Optional<NetworkPath>> pathReport) {
         final PrintStream console = settings.terminal().out();
         int status = 0;
-        try (HostGroup hosts = new HostGroup(
-                new HostsRequest(
-                        names,
-                        usesSlurm,
-                        PortRange.ANY,
-                        List.of(),
-                        Optional.empty(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        settings.runsDirectory()),
-                settings)) {
-            for (final PreparedHost preparedHost : hosts.all()) {
-                console.println("\n" + describe(preparedHost.manifest()));
+        try (HostGroup hosts = new HostGroup(request, settings)) {
+            for (final PreparedHost host : hosts.all()) {
+                console.println("\n" + describe(host.manifest()));
                 status = Math.max(
-                        status,
-                        preparedHost
-                                .host()
-                                .run(
-                                        preparedHost.launcherScript(withoutHostOptions(settings.commandLine())),
-                                        console::println));
+                        status, host.host().run(host.launcherScript(command.apply(host.address())), console::println));
+            }
+            if (hosts.all().size() > 1) {
+                console.println(
+                        "\nProbing the path from " + hosts.client().host().name() + " with "
+                                + ProbeTraffic.protocols(request.probeTraffic()) + " for a few seconds ...");
+                try (HostPaths paths = new HostPaths(hosts.all(), request, LockMode.NONE, seconds -> {})) {
+                    status = Math.max(status, pathReport.applyAsInt(paths.blocked(), paths.measure()));
+                }
             }
         }
         return status;
@@ -218,20 +242,6 @@ public final class MultiHostRun {
             }
         }
         return status;
-    }
-
-    /** Returns a command line without the options that select hosts. */
-    static List<String> withoutHostOptions(final List<String> commandLine) {
-        final List<String> remainingArguments = new ArrayList<>();
-        for (final Iterator<String> arguments = commandLine.iterator(); arguments.hasNext(); ) {
-            final String argument = arguments.next();
-            if (HOST_OPTIONS.contains(argument)) {
-                arguments.next();
-            } else if (!HOST_OPTIONS.contains(argument.split("=", 2)[0])) {
-                remainingArguments.add(argument);
-            }
-        }
-        return remainingArguments;
     }
 
     /** Stops the remote run and waits for its results to be fetched. Runs in the shutdown hook. */

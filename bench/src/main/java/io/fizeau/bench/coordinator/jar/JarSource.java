@@ -248,6 +248,7 @@ public final class JarSource implements BenchmarkSource {
                         HostManifest.read(),
                         List.of(),
                         List.of(),
+                        Optional.empty(),
                         catalogs.stream().map(JarSource.this::entry).toList(),
                         plan.checks());
             }

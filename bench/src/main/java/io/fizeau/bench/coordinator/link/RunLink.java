@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.link;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.results.run.Note;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,11 @@ import java.util.Optional;
 public interface RunLink extends AutoCloseable {
     /** Returns the JVM options with which a row's fork finds the link; may be empty. */
     List<String> jvmArguments(PlannedRow row);
+
+    /** Returns the path of the rows that have no emulated link. */
+    default NetworkPath path() {
+        return NetworkPath.NONE;
+    }
 
     /**
      * Configures the link for a fork. Resets the impairment with a random seed that is the same for all rows of a

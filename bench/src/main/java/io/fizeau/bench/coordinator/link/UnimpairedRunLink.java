@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.link;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.results.run.Note;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +10,11 @@ import java.util.Map;
  * The real network, without emulation.
  *
  * @param jvmOptions the JVM options that every fork needs.
+ * @param path what is known of the network.
  */
-public record UnimpairedRunLink(List<String> jvmOptions) implements RunLink {
+public record UnimpairedRunLink(List<String> jvmOptions, NetworkPath path) implements RunLink {
     /** Plain loopback, which needs no JVM options. */
-    public static final RunLink LOOPBACK = new UnimpairedRunLink(List.of());
+    public static final RunLink LOOPBACK = new UnimpairedRunLink(List.of(), NetworkPath.NONE);
 
     @Override
     public List<String> jvmArguments(final PlannedRow row) {

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ARRIVALS;
@@ -62,6 +63,11 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
             names.add(Params.ARRIVALS);
         }
         return List.copyOf(names);
+    }
+
+    /** Returns the traffic with which the path to the server's host is probed; empty if the user has stated it, or there is no such host. */
+    public Set<ProbeTraffic> probeTraffic() {
+        return experiment.isRemote() && !experiment.has(PATH) ? ProbeTraffic.of(rows.transports()) : Set.of();
     }
 
     /** Returns where the server runs. */

@@ -12,6 +12,7 @@ import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
@@ -72,6 +73,12 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 "server",
                 "--server " + server
                         + " cannot be combined with a JDK or JVM options, which would not reach that server: use --hosts");
+        rejectIf(
+                !request.path().equals(NetworkPath.NONE)
+                        && !request.usesHosts()
+                        && !request.server().isExternal(),
+                "path",
+                "--path has no effect without --hosts, --slurm or --server HOST:PORT: to emulate a path, use --impair");
         for (final SelectedBenchmark benchmark : benchmarks) {
             final String suite = "suite " + benchmark.suiteName();
             final boolean hasServer = benchmark.has(Params.SERVER);

@@ -19,7 +19,7 @@ import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.fork.fixture.IterationExtension;
-import io.fizeau.bench.fork.fixture.LinkModel;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.bench.suite.BenchmarkCatalog;
@@ -132,7 +132,8 @@ public final class SuitePlanner implements RowCatalog {
         rows.forEach(row -> validation.checkParams(row, registry.apply(row)));
         PortValidation.check(experiment, request, rows, row -> SlicePlan.transport(row, registry));
 
-        final Map<PlannedRow, JmhArguments> jmhByRow = jmhByRow(benchmarks, rows, experiment.get(DURATION));
+        final Map<PlannedRow, JmhArguments> jmhByRow =
+                jmhByRow(benchmarks, rows, request.path(), experiment.get(DURATION));
         jmhByRow.replaceAll((row, arguments) -> SlicePlan.transport(row, registry)
                 .map(Suites.forPlanning(row.benchmark())::primingTime)
                 .map(time -> arguments.withPriming(Suites.forPlanning(row.benchmark()), time))
@@ -152,7 +153,7 @@ public final class SuitePlanner implements RowCatalog {
                 scenarios,
                 rows.stream().mapToInt(PlannedRow::rounds).max().orElseThrow(),
                 experiment.get(SEED),
-                forkTimes(rows, jmh, slices, registry),
+                forkTimes(rows, request.path(), jmh, slices, registry),
                 slices.slicedRows().keySet(),
                 slices.withForeignProcess(registry),
                 slices.exclusionReasons());
@@ -301,9 +302,14 @@ public final class SuitePlanner implements RowCatalog {
         final Suite suite = Suites.forPlanning(benchmark);
         if (!suite.linkUse().isRequired()) {
             params.keySet().removeAll(Params.LINK_PARAMS);
-            if (settings.impairments().isEmpty()) {
+            final boolean isEmulated = !settings.impairments().isEmpty();
+            // Before the probe, any path between hosts may turn out to lose packets.
+            final boolean isSetForHosts =
+                    request.usesHosts() && settings.params().containsKey(IterationExtension.PARAM);
+            if (!isEmulated && !isSetForHosts && !request.path().hasRandomLoss()) {
                 params.remove(IterationExtension.PARAM);
-            } else if (suite.equals(TransportSuites.OPEN_LOOP)) {
+            }
+            if (isEmulated && suite.equals(TransportSuites.OPEN_LOOP)) {
                 params.put(Params.RATE, List.of(DEFAULT_RATE_OVER_LINK));
             }
         }
@@ -315,7 +321,10 @@ public final class SuitePlanner implements RowCatalog {
 
     /** Returns the JMH options of each row. A time that the user has not set is at least what the row needs. */
     private static Map<PlannedRow, JmhArguments> jmhByRow(
-            final List<SelectedBenchmark> benchmarks, final List<PlannedRow> rows, final Duration duration) {
+            final List<SelectedBenchmark> benchmarks,
+            final List<PlannedRow> rows,
+            final NetworkPath path,
+            final Duration duration) {
         DURATION.rejectIf(
                 !duration.isZero() && benchmarks.stream().allMatch(SelectedBenchmark::hasExplicitIterationTime),
                 "cannot be combined with JMH's -r: both set the measured time");
@@ -327,7 +336,7 @@ public final class SuitePlanner implements RowCatalog {
             final boolean isMeasurementSet = !duration.isZero() || benchmark.hasExplicitIterationTime();
             for (final PlannedRow row : rows) {
                 if (row.benchmark().equals(benchmark.benchmark())) {
-                    final IterationTimes times = minTimes(benchmark.suite(), row);
+                    final IterationTimes times = minTimes(benchmark.suite(), row, path.ofRow(row.params()));
                     final JmhArguments ofFork = jmh.withMinTimes(new IterationTimes(
                             isWarmUpSet ? Duration.ZERO : times.warmUp(),
                             isMeasurementSet ? Duration.ZERO : times.measurement()));
@@ -342,9 +351,9 @@ public final class SuitePlanner implements RowCatalog {
         return jmhByRow;
     }
 
-    private static IterationTimes minTimes(final Suite suite, final PlannedRow row) {
+    private static IterationTimes minTimes(final Suite suite, final PlannedRow row, final NetworkPath path) {
         final Duration settlingTime = suite.settlingTime(row.params());
-        final IterationTimes times = suite.linkTimes(row.params());
+        final IterationTimes times = suite.pathTimes(path, row.params());
         return settlingTime.compareTo(MAX_DEFAULT_SETTLING_TIME) > 0
                 ? times
                 : times.atLeast(new IterationTimes(Duration.ZERO, settlingTime));
@@ -432,14 +441,16 @@ public final class SuitePlanner implements RowCatalog {
 
     private static Map<PlannedRow, Duration> forkTimes(
             final List<PlannedRow> rows,
+            final NetworkPath runPath,
             final Function<PlannedRow, JmhArguments> jmh,
             final SlicePlan slices,
             final Function<PlannedRow, Transports> registry) {
         final Map<PlannedRow, Duration> times = new HashMap<>();
         for (final PlannedRow row : rows) {
             final Slicing slicing = slices.slicedRows().get(row);
+            final NetworkPath path = runPath.ofRow(row.params());
             final Duration forkTime = slicing == null
-                    ? iterationTime(row, jmh.apply(row)).plus(unslicedOverhead(row, jmh.apply(row)))
+                    ? iterationTime(row, path, jmh.apply(row)).plus(unslicedOverhead(row, path, jmh.apply(row)))
                     : slicedTime(slicing);
             times.put(
                     row,
@@ -451,7 +462,9 @@ public final class SuitePlanner implements RowCatalog {
                             : forkTime.plus(FORK_OVERHEAD).plus(pluginWarmUp(row, jmh.apply(row), registry)));
         }
         for (final List<PlannedRow> shared : ForkSharing.forks(rows, jmh)) {
-            final Duration overhead = FORK_OVERHEAD.plus(unslicedOverhead(shared.get(0), jmh.apply(shared.get(0))));
+            final PlannedRow first = shared.get(0);
+            final Duration overhead =
+                    FORK_OVERHEAD.plus(unslicedOverhead(first, runPath.ofRow(first.params()), jmh.apply(first)));
             final Duration saving = overhead.minus(overhead.dividedBy(shared.size()));
             shared.forEach(row -> times.merge(row, saving, Duration::minus));
         }
@@ -470,15 +483,13 @@ public final class SuitePlanner implements RowCatalog {
                 : Duration.ZERO;
     }
 
-    private static Duration unslicedOverhead(final PlannedRow row, final JmhArguments jmh) {
+    private static Duration unslicedOverhead(final PlannedRow row, final NetworkPath path, final JmhArguments jmh) {
         if (!jmh.warmUpLimit().isZero()
+                && path.isFast()
                 && Collections.disjoint(row.params().keySet(), List.of(Params.RATE, Params.IMPAIR))) {
             return Duration.ZERO; // the estimate of the adaptive warm-up covers a closed loop on loopback
         }
-        return LinkModel.of(row.params())
-                .roundTrip()
-                .multipliedBy(SETUP_ROUND_TRIPS)
-                .plus(UNSLICED_OVERHEAD);
+        return path.roundTrip().multipliedBy(SETUP_ROUND_TRIPS).plus(UNSLICED_OVERHEAD);
     }
 
     private static Duration slicedTime(final Slicing slicing) {
@@ -488,9 +499,9 @@ public final class SuitePlanner implements RowCatalog {
                 .plus(SLICED_WARM_UP_ESTIMATE);
     }
 
-    private static Duration iterationTime(final PlannedRow row, final JmhArguments jmh) {
+    private static Duration iterationTime(final PlannedRow row, final NetworkPath path, final JmhArguments jmh) {
         final Suite suite = Suites.forPlanning(row.benchmark());
-        final Duration extension = suite.minIterationTime(row.params())
+        final Duration extension = suite.minIterationTime(path, row.params())
                 .minusMillis(jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS));
         final Duration plannedDuration = jmh.forkTime(suite)
                 .plus(WindowOffsets.of(row, jmh).mean(row.rounds()))

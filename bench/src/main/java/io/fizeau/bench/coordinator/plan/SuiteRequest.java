@@ -16,8 +16,11 @@ import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.Preset;
+import io.fizeau.bench.coordinator.experiment.Presets;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
+import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.suite.Suites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
  *     empty to use the first variant or value.
  * @param workload the trace and the sample payload.
  * @param link the link emulator that the user selected, or empty.
+ * @param path the path of the rows that have no emulated link.
  * @param isSweep whether the rows are the first steps of a rate search.
  * @param isSliced whether the compared forks are interleaved in time slices where possible.
  * @param isRemote whether the experiment will run on other hosts. If so, the planner ignores the capabilities of this
@@ -48,6 +52,7 @@ record SuiteRequest(
 
         ServerLocation server,
         String link,
+        NetworkPath path,
         boolean isSweep,
         boolean isSliced,
         boolean isRemote,
@@ -94,6 +99,7 @@ record SuiteRequest(
                 workload,
                 new ServerLocation(experiment.get(SERVER), host.hostManifests()),
                 experiment.get(LINK),
+                experiment.path(),
                 isSweep,
                 policy.isSliced(),
                 experiment.isRemote(),
@@ -132,6 +138,12 @@ record SuiteRequest(
     List<String> suitesOrDefaults() {
         if (!suites.isEmpty()) {
             return suites;
+        }
+        if (usesHosts() && Presets.isBuiltIn(preset)) {
+            final List<String> emulated = Suites.labels(suite -> suite.linkUse().isRequired());
+            return preset.suites().stream()
+                    .filter(suite -> !emulated.contains(suite))
+                    .toList();
         }
         return selections.get(0).impairments().isEmpty() ? preset.suites() : preset.impairedSuites();
     }

@@ -125,7 +125,10 @@ public final class Pipeline {
                             && !tryRemedies(plan, source, folder, eta, shutdown)) {
                         outcome = new RunOutcome(false, "", outcome.failedForks());
                     }
-                    return RunReports.report(context.out(), folder, outcome);
+                    final int status = RunReports.report(
+                            context.out(), folder, outcome, !context.dispatch().expectsHeartbeat());
+                    listener.onReport(plan);
+                    return status;
                 }
             });
         }

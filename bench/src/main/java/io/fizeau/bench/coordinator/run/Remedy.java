@@ -60,7 +60,7 @@ record Remedy(String text, Map<String, String> params, boolean testsDiagnosis) {
             case CONNECTIONS -> declared(transport, effective, Relief.WINDOW);
             case WAKE_UPS -> declared(transport, effective, Relief.WAKE_UPS);
             case LOSS ->
-                value(row, Counter.SOCKET_DROPS) > value(row, Counter.LINK_DROPS)
+                value(row, Counter.SOCKET_DROPS) > value(row, Counter.LINK_DROPS) + value(row, Counter.NETWORK_DROPS)
                         ? declared(transport, effective, Relief.SOCKET_DROPS)
                         : Stream.empty();
             case RECEIVER ->

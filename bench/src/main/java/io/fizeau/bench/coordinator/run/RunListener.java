@@ -20,4 +20,7 @@ public interface RunListener {
      * @return the display of the progress, which the pipeline closes.
      */
     ProgressListener onStart(Plan plan, List<PreparedVariant> variants, EtaEstimator eta);
+
+    /** Called after the results of a run are printed. */
+    default void onReport(final Plan plan) {}
 }

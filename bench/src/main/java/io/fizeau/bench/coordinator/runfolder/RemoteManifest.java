@@ -15,9 +15,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -76,6 +78,7 @@ public final class RemoteManifest {
         manifest.put("name", args[0]);
         manifest.put("aliases", String.join(" ", List.of(args).subList(1, args.length)));
         manifest.put("address", address.getHostAddress());
+        manifest.put("bootId", HostFiles.ofThisHost().readText("/proc/sys/kernel/random/boot_id"));
         manifest.put("network", HostManifest.describeInterface(address));
         System.out.println(new ObjectMapper().writeValueAsString(manifest));
     }
@@ -137,12 +140,15 @@ public final class RemoteManifest {
     /** Returns the entries of the run manifest for the manifests of the hosts, in the order of {@code --hosts}. */
     static List<ManifestHost> entries(final List<String> manifests) {
         final List<ManifestHost> entries = new ArrayList<>();
+        final Set<String> bootIds = new HashSet<>();
         for (final String manifest : manifests) {
+            final String bootId = valueAt(manifest, "/bootId");
             entries.add(new ManifestHost(
                     role(entries.size()),
                     valueAt(manifest, "/name"),
                     valueAt(manifest, "/address"),
-                    description(manifest)));
+                    description(manifest),
+                    !bootId.isEmpty() && HostFiles.isAvailable(bootId) && !bootIds.add(bootId)));
         }
         return entries;
     }

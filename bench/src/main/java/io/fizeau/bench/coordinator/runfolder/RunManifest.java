@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.runfolder;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fizeau.results.run.ManifestHost;
+import io.fizeau.results.run.ManifestPath;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.RunChecks;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param transports the measured transports and their guarantees.
  * @param skipped the skipped transports, with reasons.
  * @param hosts the hosts of {@code --hosts}, the client's first; absent for a single-host run.
+ * @param networkPath the real path to the server; null if it is unknown, emulated or loopback.
  * @param forks all forks in execution order.
  * @param stopping how a sequential run chose its number of rounds; null if that was fixed.
  * @param sweep the settings and results of a sweep; null for other runs.
@@ -65,6 +67,7 @@ public record RunManifest(
         List<ManifestTransport> transports,
         List<SkippedTransport> skipped,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ManifestHost> hosts,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ManifestPath networkPath,
         List<ManifestForkEntry> forks,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StoppingStatus stopping,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SweepEntry sweep,

@@ -1,11 +1,13 @@
 package io.fizeau.bench.coordinator.runfolder;
 
+import io.fizeau.results.run.ManifestPath;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.Variant;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The content of a run's manifest other than its forks.
@@ -20,6 +22,7 @@ import java.util.Map;
  * @param host the host metadata.
  * @param transports the measured transports, with their TCK results.
  * @param hostManifests the manifests of the hosts of {@code --hosts}, the client's first; empty for a single-host run.
+ * @param networkPath the real path to the server, if it is known.
  * @param variants the compared variants, without their JVM metadata; empty if there are none.
  * @param checks the options that decide the verdicts and the exit status.
  */
@@ -34,5 +37,6 @@ public record RunMetadata(
         Map<String, String> host,
         List<ManifestTransport> transports,
         List<String> hostManifests,
+        Optional<ManifestPath> networkPath,
         List<Variant> variants,
         RunChecks checks) {}

@@ -281,6 +281,7 @@ public final class RunRecorder implements RunWriter {
                 metadata.transports(),
                 List.copyOf(skipped),
                 RemoteManifest.entries(metadata.hostManifests()),
+                metadata.networkPath().orElse(null),
                 List.copyOf(forks),
                 stoppingStatus,
                 sweep,

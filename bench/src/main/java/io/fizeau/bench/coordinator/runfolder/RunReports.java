@@ -29,8 +29,13 @@ public final class RunReports {
         }
     }
 
-    /** Prints the results, writes the report, and returns the exit status. */
-    public static int report(final PrintStream out, final RunFolder runFolder, final RunOutcome outcome) {
+    /**
+     * Prints the results, and returns the exit status.
+     *
+     * @param writesHtml false on a remote client, because the coordinator writes the report from the files that it fetches.
+     */
+    public static int report(
+            final PrintStream out, final RunFolder runFolder, final RunOutcome outcome, final boolean writesHtml) {
         final Path folder = runFolder.path();
         Optional<RunResults> results = Optional.empty();
         try {
@@ -52,7 +57,7 @@ public final class RunReports {
                     .ifPresent(runResults -> runResults.exitStatus(out::println));
             return outcome.writeError().isEmpty() ? ExitStatus.INTERRUPTED : ExitStatus.IO_ERROR;
         }
-        results.ifPresent(runResults -> write(runResults, out));
+        results.filter(any -> writesHtml).ifPresent(runResults -> write(runResults, out));
         return results.map(runResults -> runResults.exitStatus(out::println)).orElse(ExitStatus.FAILED);
     }
 }

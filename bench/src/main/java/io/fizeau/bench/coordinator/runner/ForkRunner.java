@@ -7,7 +7,6 @@ import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
-import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.coordinator.plan.ForkSharing;
 import io.fizeau.bench.coordinator.plan.Slicing;
@@ -335,7 +334,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
             // In sample mode, JMH would build and serialize a second histogram after each slice.
             options.mode(Mode.AverageTime);
         }
-        if (TransportSuites.isStream(suite) && row.params().containsKey(Params.IMPAIR)) {
+        if (TransportSuites.isStream(suite) && !link.path().ofRow(row.params()).isFast()) {
             options.operationsPerInvocation(1);
         }
         if (WorkloadLabel.isRequest(row.params()) && suite.equals(TransportSuites.ONE_WAY)) {

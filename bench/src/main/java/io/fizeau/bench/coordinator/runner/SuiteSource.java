@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.runner;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PLUGIN;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
@@ -43,6 +44,7 @@ import io.fizeau.bench.coordinator.source.MavenArtifacts;
 import io.fizeau.bench.coordinator.source.PreparedVariant;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.coordinator.source.Testbed;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -288,6 +290,7 @@ public final class SuiteSource implements BenchmarkSource {
                     experiment.get(HOSTS),
                     experiment.usesSrun(),
                     experiment.ports(),
+                    plan.probeTraffic(),
                     files,
                     samples,
                     variants.jvms(),
@@ -300,13 +303,21 @@ public final class SuiteSource implements BenchmarkSource {
                                     .toList(),
                     context.outputDirectory());
             return MultiHostRun.run(
-                    request, context.settings(), storedYaml, host -> clientArguments(plan, samples, host));
+                    request,
+                    context,
+                    storedYaml,
+                    (host, probedPath) -> clientArguments(plan, samples, host, probedPath));
         }
     }
 
     /** Writes the experiment of the client's host, and returns the command line that runs it there. */
-    List<String> clientArguments(final Plan plan, final Optional<Path> samples, final ClientFiles host) {
-        final Experiment experiment = plan.experiment();
+    List<String> clientArguments(
+            final Plan plan,
+            final Optional<Path> samples,
+            final ClientFiles host,
+            final Optional<NetworkPath> probedPath) {
+        final Experiment experiment =
+                probedPath.isPresent() ? plan.experiment().with(PATH, probedPath) : plan.experiment();
         final Optional<Path> trace =
                 ((SuitePlan) plan.rows()).workload().trace().map(TraceFile::path);
         final Experiment onHost = experiment
@@ -318,6 +329,9 @@ public final class SuiteSource implements BenchmarkSource {
                         samples.map(host::path).map(Path::toString).stream().toList());
         final List<String> arguments = new ArrayList<>(List.of(experiment.kind().command()));
         variants.bundledPluginsOnHost(host).forEach(path -> arguments.add("--bundled-plugin=" + path));
+        if (probedPath.isPresent()) {
+            arguments.add("--probed");
+        }
         if (context.shouldWait()) {
             arguments.add("--wait");
         }

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.runner;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HEADER;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
@@ -31,7 +32,9 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
-import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.bench.fork.fixture.PathSyntax;
+import io.fizeau.core.host.AllowedPorts;
+import io.fizeau.results.run.ManifestPath;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Variant;
 import io.fizeau.transports.link.LinkControlServer;
@@ -91,16 +94,20 @@ final class SuiteTestbed implements Testbed {
     }
 
     private RunLink unimpairedLink() {
-        return new UnimpairedRunLink(networkOptions(plan, context));
+        return new UnimpairedRunLink(
+                networkOptions(plan, context), plan.experiment().path());
     }
 
-    /** Returns the JVM options that give a fork its port range, and the coordinator of a multi-host run. */
+    /** Returns the JVM options that give a fork its port range, its path, and the coordinator of a multi-host run. */
     static List<String> networkOptions(final Plan plan, final RunContext context) {
         final List<String> options =
-                new ArrayList<>(AdmittedPorts.jvmOptions(plan.experiment().ports()));
+                new ArrayList<>(AllowedPorts.jvmOptions(plan.experiment().ports()));
         context.dispatch()
                 .controlSocket()
                 .ifPresent(socket -> options.add("-D" + LinkControlServer.PROPERTY + '=' + socket));
+        plan.experiment()
+                .get(PATH)
+                .ifPresent(path -> options.add("-D" + BenchProperties.PATH_PROPERTY + '=' + PathSyntax.format(path)));
         return options;
     }
 
@@ -142,6 +149,12 @@ final class SuiteTestbed implements Testbed {
                 HostManifest.read(),
                 List.copyOf(transports.values()),
                 plan.server().hosts(),
+                experiment
+                        .get(PATH)
+                        .map(path -> new ManifestPath(
+                                PathSyntax.format(path),
+                                PathSyntax.describe(path),
+                                context.dispatch().isPathProbed())),
                 entries,
                 plan.checks());
     }

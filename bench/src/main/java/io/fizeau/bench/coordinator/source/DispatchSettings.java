@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param storedExperiment the experiment as the coordinator resolved it. The run folder stores it instead of this process's own.
  * @param bundledPlugins the class paths of the experiment's plug-ins that ship with Fizeau.
  * @param expectsHeartbeat whether this process ends when the heartbeat on its standard input does.
+ * @param isPathProbed whether the experiment's path comes from the coordinator's probe, and not from the user.
  * @param part the zero-based number of this Slurm part of a jar.
  * @param partCount the number of parts among which the jar's benchmarks are divided.
  */
@@ -19,9 +20,10 @@ public record DispatchSettings(
         Optional<Path> storedExperiment,
         List<String> bundledPlugins,
         boolean expectsHeartbeat,
+        boolean isPathProbed,
         int part,
         int partCount) {
     /** The settings of a process that the user started. */
     public static final DispatchSettings NONE =
-            new DispatchSettings(Optional.empty(), Optional.empty(), List.of(), false, 0, 1);
+            new DispatchSettings(Optional.empty(), Optional.empty(), List.of(), false, false, 0, 1);
 }

@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.source;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -34,8 +33,11 @@ public record RunContext(
 
     /** Runs a task while holding the machine-wide {@link JmhLock}, and returns its result. */
     public <T> T withLock(final Supplier<T> task) {
-        final LongConsumer onWaiting = seconds -> settings.terminal()
-                .showElapsed("waiting for another measurement to end", seconds, LOG_INTERVAL_SECONDS);
-        return JmhLock.withLock(shouldWait ? onWaiting : null, task);
+        return JmhLock.withLock(shouldWait ? this::showWaiting : null, task);
+    }
+
+    /** Shows for how many seconds this run has waited for that lock. */
+    public void showWaiting(final long seconds) {
+        settings.terminal().showElapsed("waiting for another measurement to end", seconds, LOG_INTERVAL_SECONDS);
     }
 }

@@ -14,7 +14,6 @@ import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.SuitePlanner;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
-import io.fizeau.bench.fork.fixture.LinkModel;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.slo.SloLimit;
@@ -60,7 +59,7 @@ public record SweepPlan(
         final Experiment experiment = plan.experiment();
         final SuitePlan rows = (SuitePlan) plan.rows();
         final Duration linkTime = rows.rows().stream()
-                .map(row -> LinkModel.of(row.params()).roundTrip().multipliedBy(STEP_ROUND_TRIPS))
+                .map(row -> experiment.path().ofRow(row.params()).roundTrip().multipliedBy(STEP_ROUND_TRIPS))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
         final boolean followsLink =

@@ -47,6 +47,7 @@ public final class CreditBasedStream implements AutoCloseable {
     /** The rate for which a window is sized if the capacity of the path is unknown: 10 Gbit/s. */
     private static final double UNKNOWN_PATH_BYTES_PER_NS = 1.25;
 
+    private static final long PING_TIME_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long JOIN_TIMEOUT_MS = 5_000;
     private static final int MAX_WINDOW_BYTES = 4 * 1024 * 1024;
     private static final int MIN_WINDOW = 64;
@@ -79,6 +80,7 @@ public final class CreditBasedStream implements AutoCloseable {
     private final boolean isBlocking;
     private final @Nullable ReceiverThread receiver;
     private final CreditHandler credits = new CreditHandler();
+    private double idleRoundTripNs = Double.NaN; // written by fitToPath
 
     // Confined to the sending thread.
     private int window;
@@ -164,18 +166,29 @@ public final class CreditBasedStream implements AutoCloseable {
         maxBurst = Math.max(1, NETWORK_BURST_BYTES / messageBytes);
         messagesPerCredit = Math.max(1, NETWORK_CREDIT_BYTES / messageBytes);
         controlChannel.setCreditPeriod(isFlowControlled ? NETWORK_CREDIT_PERIOD_NS : CREDIT_PERIOD_NS);
+        idleRoundTripNs = capacityBytes > 0 ? Double.NaN : minRoundTripNs();
         if (isFlowControlled) {
             window = Integer.MAX_VALUE;
         } else {
-            final double pathBytes = capacityBytes > 0 ? capacityBytes : UNKNOWN_PATH_BYTES_PER_NS * roundTripNs();
+            final double pathBytes = capacityBytes > 0 ? capacityBytes : UNKNOWN_PATH_BYTES_PER_NS * idleRoundTripNs;
             window = (int) Math.max(maxWindow, 2 * pathBytes / messageBytes);
         }
     }
 
-    private long roundTripNs() {
-        final long startNs = System.nanoTime();
-        controlChannel.requestProgress();
-        return System.nanoTime() - startNs;
+    private double minRoundTripNs() {
+        final long endNs = System.nanoTime() + PING_TIME_NS;
+        long minNs = Long.MAX_VALUE;
+        do {
+            final long startNs = System.nanoTime();
+            controlChannel.requestProgress();
+            minNs = Math.min(minNs, System.nanoTime() - startNs);
+        } while (System.nanoTime() - endNs < 0);
+        return (double) minNs;
+    }
+
+    /** Returns the shortest RTT before a stream {@link #overNetwork} began; NaN if the path's capacity was known. */
+    public double idleRoundTripNs() {
+        return idleRoundTripNs;
     }
 
     /** Returns false for a transport that is reliable but unordered: the server would take an overtaken message for a lost one. */

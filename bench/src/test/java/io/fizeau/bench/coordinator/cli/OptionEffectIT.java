@@ -79,6 +79,7 @@ public class OptionEffectIT {
             Map.entry("hosts", "localhost,box2"),
             Map.entry("via", "srun"),
             Map.entry("ports", "9000-9099"),
+            Map.entry("path", "delay=7ms:rate=70mbit"),
             Map.entry("slurm", "3"),
             Map.entry("nodes", "5"),
             Map.entry("sbatch", "--partition=net"),
@@ -135,6 +136,7 @@ public class OptionEffectIT {
     /** The other options without which an option is rejected. */
     public static final Map<String, Map<String, String>> PREREQUISITES = Map.ofEntries(
             Map.entry("ports", Map.of("hosts", "box1,box2")),
+            Map.entry("path", Map.of("hosts", "box1,box2")),
             Map.entry("speed", Map.of("replay", "TRACE")),
             Map.entry("payload", Map.of("sizes", "77")),
             Map.entry("link", Map.of("impair", "delay=7ms", "transports", "udp")),

@@ -78,7 +78,7 @@ class MultiHostIT {
     @Test
     void shouldPassFirewallsThatAdmitOnlyThePortRange() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            hosts.admitOnly("9000-9003");
+            hosts.allowOnly("9000-9003");
             FizeauProcess run = hosts.fizeau(
                     "run --hosts box1,box2 --ports 9000-9003 --rounds 1 --transports tcp-nio,aeron-udp",
                     SHORT_RUN.subList(2, SHORT_RUN.size()),

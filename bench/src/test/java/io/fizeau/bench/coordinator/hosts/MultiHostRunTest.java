@@ -7,12 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MultiHostRunTest {
-    @Test
-    void shouldRemoveHostOptionsFromCommandLine() {
-        List<String> commandLine = List.of("doctor", "--hosts", "a,b", "--via=ssh", "--debug");
-
-        assertThat(MultiHostRun.withoutHostOptions(commandLine)).containsExactly("doctor", "--debug");
-    }
 
     @Test
     void shouldQuoteShellMetacharacters() {

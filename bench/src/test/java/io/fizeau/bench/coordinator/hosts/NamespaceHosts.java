@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
+import io.fizeau.results.document.ShellCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -28,6 +29,7 @@ public final class NamespaceHosts implements AutoCloseable {
 
     private final Path directory;
     private final int count;
+    private int userBox;
 
     private NamespaceHosts(Path directory, int count) {
         this.directory = directory;
@@ -50,6 +52,9 @@ public final class NamespaceHosts implements AutoCloseable {
         Files.copy(SOURCES.resolve("fizeau"), lib.resolveSibling("fizeau"));
         Files.createSymbolicLink(lib.resolve("benchmarks.jar"), SOURCES.resolve("bench/target/benchmarks.jar"));
         Files.createSymbolicLink(lib.resolve("results.jar"), SOURCES.resolve("results/target/results.jar"));
+        Files.createSymbolicLink(
+                Files.createDirectory(lib.resolve("plugins")).resolve("netty"),
+                SOURCES.resolve("transports/plugins/netty/target/plugin"));
         Files.writeString(boxes.directory.resolve("box1.sh"), setupScript + '\n');
         boxes.sh("start", count);
         return boxes;
@@ -71,12 +76,57 @@ public final class NamespaceHosts implements AutoCloseable {
     }
 
     /** Gives each box a stateful firewall that admits only ssh and a range of TCP and UDP ports. */
-    public void admitOnly(String ports) {
+    public void allowOnly(String ports) {
         assumeTrue(sh("command -v nft") == 0, "needs nftables");
         for (int box = 1; box <= count; box++) {
             assertThat(sh("sh " + SCRIPT + " firewall " + directory + ' ' + box + ' ' + ports))
                     .isZero();
         }
+    }
+
+    /** Runs a script in the network namespace of a box, and returns its output. Fails if the script does. */
+    public String on(int box, String script) {
+        return script("on", Integer.toString(box), script);
+    }
+
+    /** Makes a box drop and count the inbound packets that an expression of nftables matches. */
+    public void drop(int box, String expression) {
+        assumeTrue(sh("command -v nft") == 0, "needs nftables");
+        on(
+                box,
+                "nft 'add table inet blocked; add chain inet blocked input { type filter hook input priority 0; };"
+                        + " add rule inet blocked input " + expression + " counter drop'");
+    }
+
+    /** Connects boxes 1 and 2, as 10.79.0.1 and 10.79.0.2, by a second path with a one-way delay and a bottleneck. */
+    public void link(long delayMs, long kbit, long queueBytes, int lossPercent) {
+        assumeTrue(sh("command -v wirefilter && command -v vde_switch") == 0, "needs vde-wirefilter and vde-switch");
+        script("link", "" + delayMs, kbit + "kbit", "" + queueBytes, "" + lossPercent);
+    }
+
+    /** Starts {@code fizeau serve} on a box, and waits for its UDP socket. It ends with the hosts. */
+    public void serveUdp(int box, String transport, String address) {
+        on(
+                box,
+                "setsid -f " + directory + "/release/fizeau serve --transport " + transport + " --bind " + address
+                        + " >/dev/null 2>&1; timeout 60 sh -c 'until ss -lun | grep -q :"
+                        + address.replaceFirst(".*:", "") + "; do sleep 0.1; done'");
+    }
+
+    /** Makes later commands start in the network namespace of a box, instead of box 0. */
+    public NamespaceHosts from(int box) {
+        userBox = box;
+        return this;
+    }
+
+    private String script(String command, String... arguments) {
+        Path outputFile = directory.resolve("output");
+        int status = sh(ShellCommand.quoted(List.of("sh", SCRIPT, command, directory.toString())) + ' '
+                + ShellCommand.quoted(List.of(arguments)) + " </dev/null >" + outputFile + " 2>&1");
+        if (status != 0) {
+            throw new IllegalStateException(command + " ended with status " + status + ": " + text(outputFile));
+        }
+        return text(outputFile);
     }
 
     /** Copies a file to where all hosts can read it. */
@@ -108,9 +158,11 @@ public final class NamespaceHosts implements AutoCloseable {
     /** Starts the launcher at box 0, as a user would. */
     public FizeauProcess fizeau(String command, List<String> arguments, String... extraArguments) throws IOException {
         List<String> all = new ArrayList<>(List.of(
-                "nsenter", "--net=/run/netns/" + directory.getFileName() + "-0", directory + "/release/fizeau"));
+                "nsenter",
+                "--net=/run/netns/" + directory.getFileName() + '-' + userBox,
+                directory + "/release/fizeau"));
         all.addAll(Arrays.asList(command.split(" ")));
-        if (!command.startsWith("show")) {
+        if (!command.startsWith("show") && !command.startsWith("doctor")) {
             all.addAll(2 + all.indexOf(directory + "/release/fizeau"), List.of("--out", out().toString()));
         }
         all.addAll(arguments);
@@ -174,9 +226,10 @@ public final class NamespaceHosts implements AutoCloseable {
         return directory.resolve("Bob's \"runs\" #1 %j");
     }
 
+    /** Returns the folder of the latest run. */
     public Path runFolder() throws IOException {
         try (Stream<Path> runs = Files.list(out())) {
-            return runs.findFirst().orElseThrow();
+            return runs.max(Comparator.naturalOrder()).orElseThrow();
         }
     }
 

@@ -98,10 +98,11 @@ class ParameterParityIT {
             Map.entry("zipf", client("0.7")),
             Map.entry("balancing.serverCpu", rejected("none")),
             Map.entry("caching.serverCpu", rejected("none")),
+            // One host accepts it only with an emulated link.
+            Map.entry("maxExtension", new Sample("7s", Effect.PATH, "")),
             // These need the emulated link.
             Map.entry("congestion", rejected("reno")),
             Map.entry("impaired", rejected("each")),
-            Map.entry("maxExtension", rejected("7s")),
             Map.entry("packets", rejected("7")),
             Map.entry("pattern", rejected("gap")),
             Map.entry("rtoMin", rejected("7ms")));
@@ -109,6 +110,7 @@ class ParameterParityIT {
     private enum Effect {
         CLIENT,
         SERVER,
+        PATH,
         REJECTED
     }
 
@@ -161,7 +163,9 @@ class ParameterParityIT {
 
         SuitePlan plan = planOnHosts(experiment);
 
-        assertThat(plan.rows()).isEqualTo(Plans.plan(experiment, Plans.HOST).rows());
+        if (sample.effect() != Effect.PATH) {
+            assertThat(plan.rows()).isEqualTo(Plans.plan(experiment, Plans.HOST).rows());
+        }
         PlannedRow row = plan.rows().stream()
                 .filter(each -> sample.value().equals(each.params().get(name)))
                 .findFirst()

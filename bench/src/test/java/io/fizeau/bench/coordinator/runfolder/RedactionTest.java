@@ -105,7 +105,8 @@ class RedactionTest {
 
     @Test
     void shouldRedactTheHostsOfAManifest() throws IOException {
-        final String json = new ObjectMapper().writeValueAsString(List.of(new ManifestHost("server", "lab", "", "")));
+        final String json =
+                new ObjectMapper().writeValueAsString(List.of(new ManifestHost("server", "lab", "", "", false)));
 
         assertThat(REDACTION.redactJson(json)).contains("<host>").doesNotContain("lab");
     }

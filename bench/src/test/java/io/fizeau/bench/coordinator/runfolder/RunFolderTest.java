@@ -113,6 +113,7 @@ class RunFolderTest {
                         "")),
                 List.of(new SkippedTransport("u", "why")),
                 List.of(),
+                null,
                 List.of(new ManifestForkEntry(
                         0,
                         0,

@@ -10,6 +10,7 @@ import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestHost;
+import io.fizeau.results.run.ManifestPath;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -69,7 +71,8 @@ class RunRecorderTest {
         RoundCounts rounds = new RoundCounts(6, 4, Long.MAX_VALUE - 1);
         List<SkippedTransport> skipped =
                 List.of(new SkippedTransport("u", "a"), new SkippedTransport("B.c", "b", true));
-        List<ManifestHost> hosts = List.of(new ManifestHost("client", "box", "192.0.2.1", "eth0"));
+        List<ManifestHost> hosts = List.of(new ManifestHost("client", "box", "192.0.2.1", "eth0", true));
+        ManifestPath path = new ManifestPath("delay=1ms", "2.00 ms RTT", true);
         List<Variant> variants = List.of(new Variant(
                 "v",
                 "t",
@@ -102,6 +105,7 @@ class RunRecorderTest {
                 transports,
                 skipped,
                 hosts,
+                path,
                 List.of(new ManifestForkEntry(
                         0, 0, 0, "", "a.B.c", Map.of(), "FAILED", "", "", "", Map.of(), List.of())),
                 null,
@@ -121,6 +125,7 @@ class RunRecorderTest {
         assertThat(manifest.transports()).isEqualTo(transports);
         assertThat(manifest.skipped()).isEqualTo(skipped);
         assertThat(manifest.hosts()).isEqualTo(hosts);
+        assertThat(manifest.networkPath()).contains(path);
         assertThat(manifest.comparison().variants()).isEqualTo(variants);
         assertThat(manifest.comparison().uncompared()).containsExactly("B.c");
         JsonNode json = RunReader.manifestJson(run.files());
@@ -194,6 +199,7 @@ class RunRecorderTest {
                         Map.of(),
                         List.of(),
                         List.of(),
+                        Optional.empty(),
                         List.of(),
                         RunChecks.DEFAULT));
         String firstOptions = String.join(" ", optionsByRow.get(0));

@@ -152,7 +152,7 @@ class OptionParityIT {
 
             SuiteSource source = new SuiteSource(experiment(kind, HOSTS), host(List.of()), context(forwarded));
             Plan plan = Planner.plan(source.experiment(), source.catalog(), host(List.of()));
-            assertThat(source.clientArguments(plan, Optional.empty(), new CopiedFiles()))
+            assertThat(source.clientArguments(plan, Optional.empty(), new CopiedFiles(), Optional.empty()))
                     .containsAll(forwarded);
         }
     }
@@ -187,7 +187,7 @@ class OptionParityIT {
         List<String> arguments;
         try (WorkloadFiles copies = new WorkloadFiles()) {
             ((SuitePlan) plan.rows()).workload().samples().ifPresent(copies::add);
-            arguments = source.clientArguments(plan, copies.payloadFile(), new CopiedFiles());
+            arguments = source.clientArguments(plan, copies.payloadFile(), new CopiedFiles(), Optional.empty());
         }
         Path file = Path.of(arguments.get(arguments.size() - 1));
         assertThat(file)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
+import io.fizeau.bench.coordinator.hosts.NamespaceHosts;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -60,6 +62,20 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
                     text,
                     new ObjectMapper().readTree(execute(home, "show", folder.toString(), "--format=json")),
                     Map.of());
+        }
+    }
+
+    /** Runs a command line on box 0 of some hosts. */
+    static CommandResult of(NamespaceHosts hosts, String command) throws IOException, InterruptedException {
+        System.out.println("  ./fizeau " + command.replaceAll("\\S*[?&]\\S*", "'$0'"));
+        try (FizeauProcess run = hosts.fizeau(command, List.of())) {
+            assertThat(run.exitStatus()).as(run.out()).isZero();
+            try (FizeauProcess show =
+                    hosts.fizeau("show --format=json", List.of(hosts.runFolder().toString()))) {
+                show.exitStatus();
+                return new CommandResult(
+                        hosts.runFolder(), run.out(), new ObjectMapper().readTree(show.out()), Map.of());
+            }
         }
     }
 

@@ -1,8 +1,8 @@
 package io.fizeau.transports.datagram.node;
 
 import io.fizeau.core.settings.CommonOptions;
-import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.PathCapacity;
 import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.core.settings.Settings;
@@ -92,8 +92,8 @@ record DatagramOptions(SessionSettings session, int receiveBufferBytes, int send
      * link's queue, so its window can also shrink, but only if batching fills its datagrams.
      */
     static Settings adjustForPath(final Settings settings, final boolean hasCongestionControl) {
-        final long bytes = NetworkPath.of(settings)
-                .map(hasCongestionControl ? NetworkPath::receiveWindowBytes : NetworkPath::fixedWindowBytes)
+        final long bytes = PathCapacity.of(settings)
+                .map(hasCongestionControl ? PathCapacity::receiveWindowBytes : PathCapacity::fixedWindowBytes)
                 .orElse(0L);
         final int minWindow =
                 hasCongestionControl || CommonOptions.batchBytes(settings) == 0 ? WINDOW.defaultValue() : MIN_WINDOW;

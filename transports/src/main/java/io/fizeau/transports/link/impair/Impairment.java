@@ -47,6 +47,9 @@ public record Impairment(
     /** The seed used if none is given. */
     public static final long DEFAULT_SEED = 42;
 
+    /** The suffix of the errors of {@link #parse}, which lists the parameters. */
+    public static final String SYNTAX_HINT = ImpairmentParameter.KNOWN_PARAMETERS_HINT;
+
     /** No impairment. */
     public static final Impairment NONE =
             new Impairment(PathImpairment.NONE, PathImpairment.NONE, DEFAULT_SEED, false, List.of());
@@ -54,6 +57,11 @@ public record Impairment(
     /** Copies the list. */
     public Impairment {
         pairs = List.copyOf(pairs);
+    }
+
+    /** Returns an impairment with the default seed. */
+    public static Impairment of(final PathImpairment toServer, final PathImpairment toClient) {
+        return new Impairment(toServer, toClient, DEFAULT_SEED, false, List.of());
     }
 
     /**

@@ -73,6 +73,8 @@ final class ImpairmentFormatter {
         putPercent(parameters, "corrupt", pathImpairment.corruptPpm());
         if (pathImpairment.rateBitsPerSecond() > 0) {
             parameters.put("rate", Quantity.BIT_RATE.format(pathImpairment.rateBitsPerSecond()));
+        }
+        if (pathImpairment.queueBytes() > 0) {
             parameters.put("queue", Quantity.BYTE_SIZE.format(pathImpairment.queueBytes()));
         }
         return parameters;

@@ -42,6 +42,13 @@ public record PathImpairment(
         blackouts = List.copyOf(blackouts);
     }
 
+    /** Returns settings with only a delay, independent loss in parts per million, a rate limit and its queue. Any may be 0. */
+    public static PathImpairment of(
+            final long delayNs, final int lossPpm, final long rateBitsPerSecond, final long queueBytes) {
+        final LossModel loss = lossPpm == 0 ? new LossModel.NoLoss() : new LossModel.BernoulliLoss(lossPpm);
+        return new PathImpairment(loss, List.of(), List.of(), delayNs, 0, 0, 0, 0, 0, 0, rateBitsPerSecond, queueBytes);
+    }
+
     /** Returns whether packets are unaffected. */
     public boolean isNone() {
         return equals(NONE);

@@ -4,7 +4,7 @@ import io.fizeau.bench.common.latency.LatencyRecorder;
 import io.fizeau.bench.common.settings.JvmNotes;
 import io.fizeau.bench.protocol.SequenceTracker;
 import io.fizeau.core.address.Address;
-import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
@@ -72,7 +72,7 @@ final class SimulatedServers implements ServerPool {
             for (int i = 0; i < slowdowns.size(); i++) {
                 final SimulatedServer server = new SimulatedServer(i, slowdowns.get(i));
                 servers.add(server);
-                listeners.add(AdmittedPorts.range()
+                listeners.add(AllowedPorts.range()
                         .listen(addressSupplier.get(), free -> thread.call(() -> node.listen(free, server))));
             }
         } catch (final RuntimeException | Error e) {

@@ -14,7 +14,7 @@ class BalancingHostsIT {
     @Test
     void shouldSpreadBalancedServersWithTheOptionsOfTheClient() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
-            hosts.admitOnly("9000-9009");
+            hosts.allowOnly("9000-9009");
             FizeauProcess run = hosts.fizeau(
                     "run --hosts localhost,box1 --ports 9000-9009 --rounds 1 --suites balancing -- -wi 0 -r 200ms",
                     List.of("-p", "policy=random", "-p", "load=0.5", "-jvmArgsAppend", "-Xmx640m"));

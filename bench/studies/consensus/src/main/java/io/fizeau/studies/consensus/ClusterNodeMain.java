@@ -6,7 +6,7 @@ import io.fizeau.core.cluster.ClusterContext;
 import io.fizeau.core.cluster.ClusterServer;
 import io.fizeau.core.cluster.ConfiguredCluster;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.results.file.ScratchDirectory;
@@ -87,7 +87,7 @@ public final class ClusterNodeMain {
         } else {
             ScratchDirectory.recreate(directory);
             try (PortReservation reservation =
-                    new PortReservation(hosts.get(nodeId), cluster.protocol().portsPerNode(), AdmittedPorts.range())) {
+                    new PortReservation(hosts.get(nodeId), cluster.protocol().portsPerNode(), AllowedPorts.range())) {
                 announce(reservation.firstPort());
             }
         }

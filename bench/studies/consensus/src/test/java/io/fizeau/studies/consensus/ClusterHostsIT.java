@@ -21,7 +21,7 @@ class ClusterHostsIT {
     @ValueSource(strings = {"aeron-udp+raft", "aeron-udp+aeron-cluster --plugin PLUGINS/aeron-cluster/target/plugin"})
     void shouldRestartANodeBehindFirewallsThatAdmitOnlyThePortRange(String transport) throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(3, "")) {
-            hosts.admitOnly("9000-9019");
+            hosts.allowOnly("9000-9019");
             FizeauProcess run = hosts.fizeau(
                     "run --hosts box1,box2,box3 --ports 9000-9019 --rounds 1 --skip-tck --suites failover --transports "
                             + transport.replace(

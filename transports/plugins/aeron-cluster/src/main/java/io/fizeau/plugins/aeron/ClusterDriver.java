@@ -5,7 +5,7 @@ import io.aeron.driver.ThreadingMode;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.address.PortRange;
 import io.fizeau.core.cluster.ClusterContext;
-import io.fizeau.core.host.AdmittedPorts;
+import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.transports.aeron.DriverDirectories;
 import io.fizeau.transports.aeron.DriverDirectory;
 import java.net.InetAddress;
@@ -28,7 +28,7 @@ final class ClusterDriver implements AutoCloseable {
 
     ClusterDriver(final ClusterContext context) {
         final long electionTimeoutNs = context.config().electionTimeoutNs();
-        final PortRange ports = AdmittedPorts.range();
+        final PortRange ports = AllowedPorts.range();
         try {
             this.driver = directory.launch(new MediaDriver.Context()
                     .threadingMode(ThreadingMode.SHARED)

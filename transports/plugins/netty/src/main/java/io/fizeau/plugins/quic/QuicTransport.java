@@ -1,7 +1,7 @@
 package io.fizeau.plugins.quic;
 
-import io.fizeau.core.settings.NetworkPath;
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.PathCapacity;
 import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
@@ -141,8 +141,8 @@ public final class QuicTransport extends LoopTransport {
                 WINDOW.defaultValue(),
                 Math.min(
                         MAX_WINDOW_BYTES,
-                        NetworkPath.of(settings)
-                                .map(NetworkPath::receiveWindowBytes)
+                        PathCapacity.of(settings)
+                                .map(PathCapacity::receiveWindowBytes)
                                 .orElse(0L))));
     }
 

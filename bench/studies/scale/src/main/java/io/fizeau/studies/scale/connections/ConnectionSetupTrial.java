@@ -60,11 +60,7 @@ public final class ConnectionSetupTrial extends Trial {
         // one.
         this.leadInConnections = concurrentSetups == 1 ? 0 : concurrentSetups + 1;
         this.isPrimed = fixture.network().withImpairment(Impairment.NONE, () -> prime(warmUp));
-        this.roundTrips = concurrentSetups == 1
-                        && fixture.network().isOverLink()
-                        && !fixture.network().model().roundTrip().isZero()
-                ? probeRoundTrips()
-                : Double.NaN;
+        this.roundTrips = concurrentSetups == 1 && fixture.network().path().hasDelay() ? probeRoundTrips() : Double.NaN;
     }
 
     /** Returns the typical time of the connections that precede the warm-up. */

@@ -1,7 +1,7 @@
 package io.fizeau.studies.scale.fanout;
 
 import io.fizeau.bench.engine.HostMemory;
-import io.fizeau.bench.fork.fixture.LinkModel;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.ArrivalPattern;
@@ -147,8 +147,8 @@ public final class FanOutSuite extends Suite {
 
     /** A bad subscriber has no effect until its buffers are full. */
     @Override
-    public IterationTimes linkTimes(final Map<String, String> params) {
-        final IterationTimes times = super.linkTimes(params);
+    public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
+        final IterationTimes times = super.pathTimes(path, params);
         final FanOutParams fanOut = FanOutParams.of(params);
         final double offeredPerSecond = fanOut.publisher().arrivals().ratePerSecond();
         final double slowPerSecond =
@@ -164,11 +164,10 @@ public final class FanOutSuite extends Suite {
     }
 
     @Override
-    public Duration minIterationTime(final Map<String, String> params) {
+    public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
         return FanOutParams.of(params).pattern().isEmpty()
                 ? Duration.ZERO
-                : LinkModel.of(params)
-                        .roundTrip()
+                : path.roundTrip()
                         .multipliedBy(ROUND_TRIPS_PER_LOSS)
                         .plus(TIME_PER_LOSS)
                         .multipliedBy(LossMeter.PLANTED_LOSSES);

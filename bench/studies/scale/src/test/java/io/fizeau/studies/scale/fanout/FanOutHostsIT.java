@@ -15,7 +15,7 @@ class FanOutHostsIT {
     @Test
     void shouldReachAllSubscribersBehindFirewallsThatAdmitOnlyThePortRange() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
-            hosts.admitOnly("9000-9002");
+            hosts.allowOnly("9000-9002");
             FizeauProcess run = hosts.fizeau(
                     "run --hosts box1,box2 --ports 9000-9002 --rounds 1 --skip-tck --suites fanout --transports"
                             + " aeron-udp,aeron-udp?group=mdc,aeron-udp?group=multicast&interface=eth0&groupAddress=239.1.2.3:9002",

@@ -3,13 +3,13 @@ package io.fizeau.core.settings;
 import java.util.Optional;
 
 /**
- * The path to the peer, from which a transport sizes its windows. Over an emulated link with a rate limit, Fizeau sets it
- * through the {@link CommonOptions}. Immutable.
+ * What the path to the peer holds, from which a transport sizes its windows. If Fizeau knows the path's rate, because it
+ * emulates or has probed it, it sets these values through the {@link CommonOptions}. Immutable.
  *
  * @param bdpBytes the bandwidth-delay product (BDP); positive.
  * @param queueBytes the capacity of the bottleneck's queue; 0 if it is unknown.
  */
-public record NetworkPath(long bdpBytes, long queueBytes) {
+public record PathCapacity(long bdpBytes, long queueBytes) {
     /** Covers a receiver that updates the window after each quarter. */
     private static final double WINDOW_PER_BDP = 1.5;
     /** Covers the scheduling delays of the hosts. */
@@ -17,10 +17,10 @@ public record NetworkPath(long bdpBytes, long queueBytes) {
     /** The queue also holds the headers of the packets. */
     private static final double PAYLOAD_FRACTION = 0.94;
 
-    /** Returns the path of a transport's settings; empty if it is unknown. */
-    public static Optional<NetworkPath> of(final Settings settings) {
-        return Optional.of(
-                        new NetworkPath(settings.get(CommonOptions.PATH_BYTES), settings.get(CommonOptions.PATH_QUEUE)))
+    /** Returns the capacity in a transport's settings; empty if it is unknown. */
+    public static Optional<PathCapacity> of(final Settings settings) {
+        return Optional.of(new PathCapacity(
+                        settings.get(CommonOptions.PATH_BYTES), settings.get(CommonOptions.PATH_QUEUE)))
                 .filter(path -> path.bdpBytes > 0);
     }
 

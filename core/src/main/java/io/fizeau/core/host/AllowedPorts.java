@@ -3,12 +3,12 @@ package io.fizeau.core.host;
 import io.fizeau.core.address.PortRange;
 import java.util.List;
 
-/** The ports that this host's firewall admits. The runner passes them to each measured process. Thread-safe. */
-public final class AdmittedPorts {
+/** The ports that this host's firewall allows. The runner passes them to each measured process. Thread-safe. */
+public final class AllowedPorts {
     /** The system property with the range. */
     public static final String PROPERTY = "fizeau.ports";
 
-    private AdmittedPorts() {}
+    private AllowedPorts() {}
 
     /** Returns the range in which this process must open all of its listening ports. */
     public static PortRange range() {
