@@ -34,8 +34,10 @@ class HostCountersIT {
     void shouldReportTheRetransmissionsAndStallsOfTheServersHost() throws Exception {
         assumeTrue(Files.exists(Path.of("/usr/sbin/nft")), "needs nft: install nftables");
         try (NamespaceHosts hosts = NamespaceHosts.start(2, DROP_RESPONSES)) {
+            // A probe's flows would add to the kernels' counts.
             FizeauProcess run = hosts.fizeau(
-                    "run --hosts box1,box2 --rounds 1 --transports tcp-nio,aeron-udp --suites roundtrip --skip-tck",
+                    "run --hosts box1,box2 --rounds 1 --transports tcp-nio,aeron-udp --suites roundtrip --skip-tck"
+                            + " --path delay=10us",
                     List.of("--sizes", "1000", "--", "-wi", "1", "-w", "100ms", "-i", "1", "-r", "8s"));
 
             assertThat(run.exitStatus()).as(run.out()).isZero();

@@ -9,6 +9,7 @@ import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
+import io.fizeau.bench.server.ServerSettings;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -350,12 +351,13 @@ class MultiHostIT {
                     .hasSize(1);
             Path socket = hosts.find("link").get(0);
             Path victim = hosts.out().resolveSibling("victim");
+            String settings = String.join("\t", ServerSettings.unpinned().arguments());
 
             assertThat(send(socket, "start 0\t-Xlog:gc:file=" + victim + "\t-version"))
                     .contains("malformed");
-            assertThat(send(socket, "start SERVER\t0\ttcp-nio\t/jdk /x.jar \tSPIN\tnone"))
+            assertThat(send(socket, "start SERVER\t0\ttcp-nio\t/jdk /x.jar \t" + settings))
                     .contains("rejected");
-            assertThat(send(socket, "start SERVER\t1\ttcp-nio\t/jdk /x.jar \tSPIN\tnone"))
+            assertThat(send(socket, "start SERVER\t1\ttcp-nio\t/jdk /x.jar \t" + settings))
                     .contains("rejected");
             assertThat(send(socket, "nodes 2000000000")).contains("must be from 1 to 9");
             assertThat(send(socket, "reach aeron:ipc?dir=/home#1")).contains("rejected");
