@@ -3,7 +3,7 @@
 #   boxes.sh start DIR COUNT   starts COUNT boxes
 #   boxes.sh stop DIR          stops all boxes
 #   boxes.sh cut DIR BOX       disconnects a box from the network
-#   boxes.sh firewall DIR BOX PORTS   makes a box admit only replies, ssh, and a range of TCP and UDP ports
+#   boxes.sh firewall DIR BOX PORTS   makes a box allow only replies, ssh, and a range of TCP and UDP ports
 #   boxes.sh kill DIR BOX      kills all processes of a box
 #   boxes.sh pids DIR BOX      prints the command lines of a box's processes, except sshd
 #   boxes.sh link DIR DELAY_MS RATE QUEUE_BYTES LOSS_PERCENT

@@ -87,7 +87,7 @@ public record FindingKind(String name, FindingCategory category) {
     /** The kernel granted a smaller socket buffer than the transport requested, and that buffer limits the row. */
     public static final FindingKind BUFFER_CAPPED = new FindingKind("BUFFER_CAPPED", FindingCategory.HOST);
 
-    /** A window that the user has not set limits the row, or may overflow a queue of unknown size. */
+    /** A window that the user has not set limits the row, may limit it, or may overflow a queue of the path. */
     public static final FindingKind DEFAULT_WINDOW = new FindingKind("DEFAULT_WINDOW", FindingCategory.SETUP);
 
     /** The row is faster than the path that was probed or specified allows. */

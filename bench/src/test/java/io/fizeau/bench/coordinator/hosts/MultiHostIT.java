@@ -77,7 +77,7 @@ class MultiHostIT {
     }
 
     @Test
-    void shouldPassFirewallsThatAdmitOnlyThePortRange() throws Exception {
+    void shouldPassFirewallsThatAllowOnlyThePortRange() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
             hosts.allowOnly("9000-9003");
             FizeauProcess run = hosts.fizeau(

@@ -75,7 +75,7 @@ public final class NamespaceHosts implements AutoCloseable {
         return hosts;
     }
 
-    /** Gives each box a stateful firewall that admits only ssh and a range of TCP and UDP ports. */
+    /** Gives each box a stateful firewall that allows only ssh and a range of TCP and UDP ports. */
     public void allowOnly(String ports) {
         assumeTrue(sh("command -v nft") == 0, "needs nftables");
         for (int box = 1; box <= count; box++) {

@@ -19,7 +19,7 @@ class ClusterHostsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"aeron-udp+raft", "aeron-udp+aeron-cluster --plugin PLUGINS/aeron-cluster/target/plugin"})
-    void shouldRestartANodeBehindFirewallsThatAdmitOnlyThePortRange(String transport) throws Exception {
+    void shouldRestartANodeBehindFirewallsThatAllowOnlyThePortRange(String transport) throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(3, "")) {
             hosts.allowOnly("9000-9019");
             FizeauProcess run = hosts.fizeau(

@@ -13,7 +13,7 @@ class FanOutHostsIT {
 
     /** The range is the smallest that the planner accepts. */
     @Test
-    void shouldReachAllSubscribersBehindFirewallsThatAdmitOnlyThePortRange() throws Exception {
+    void shouldReachAllSubscribersBehindFirewallsThatAllowOnlyThePortRange() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
             hosts.allowOnly("9000-9002");
             FizeauProcess run = hosts.fizeau(
