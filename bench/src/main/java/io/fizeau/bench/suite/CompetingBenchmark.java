@@ -1,6 +1,7 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.fork.fixture.IterationExtension;
+import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.LinkMeter;
 import io.fizeau.bench.fork.fixture.NetworkStreamTrial;
 import io.fizeau.bench.fork.load.CompetingTcpFlow;
@@ -14,6 +15,7 @@ import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.link.LinkClient;
 import io.fizeau.transports.link.impair.Impairment;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -109,11 +111,7 @@ public class CompetingBenchmark extends ClientServerBenchmark {
     @TearDown(Level.Iteration)
     public void endIteration(final BenchmarkParams params, final IterationParams iteration) {
         if (iteration.getType() == IterationType.MEASUREMENT) {
-            converge(params)
-                    .ifPresent(reason -> trial.fixture()
-                            .notes()
-                            .add(new ForkFinding(
-                                    "SHARE_NOT_CONVERGED", ForkImpact.DISTORTION, "share not converged", reason)));
+            checkTimes(params).or(this::converge).ifPresent(trial.fixture().notes()::add);
         }
         trial.finish();
         final FlowShares.Progress period = shares.lastPeriod();
@@ -144,24 +142,31 @@ public class CompetingBenchmark extends ClientServerBenchmark {
         trial.close();
     }
 
-    /** Returns why the share may still be moving. It changes only at a loss, so a short period looks converged by mistake. */
-    private Optional<String> converge(final BenchmarkParams params) {
+    private Optional<ForkFinding> checkTimes(final BenchmarkParams params) {
         final IterationTimes needed =
-                CompetingSuite.minTimes(trial.fixture().network().path());
-        if (params.getWarmup().getCount() * params.getWarmup().getTime().convertTo(TimeUnit.MILLISECONDS)
-                        < needed.warmUp().toMillis()
-                || params.getMeasurement().getTime().convertTo(TimeUnit.MILLISECONDS)
-                        < needed.measurement().toMillis()) {
-            return Optional.of("two flows on this link need a warm-up of "
-                    + NumberFormats.duration((double) needed.warmUp().toNanos()) + " and a measurement of "
-                    + NumberFormats.duration((double) needed.measurement().toNanos()) + ": omit -w and -r");
-        }
+                CompetingSuite.minTimes(trial.fixture().network().bulkFlow());
+        final IterationTimes actual = new IterationTimes(
+                duration(params.getWarmup()).multipliedBy(params.getWarmup().getCount()),
+                duration(params.getMeasurement()));
+        return actual.covers(needed) ? Optional.empty() : Optional.of(needed.tooShort());
+    }
+
+    private static Duration duration(final IterationParams iteration) {
+        return Duration.ofNanos(iteration.getTime().convertTo(TimeUnit.NANOSECONDS));
+    }
+
+    /** Goes on until the share has converged. Returns a finding if it is still moving. */
+    private Optional<ForkFinding> converge() {
         IterationExtension.run(maxExtension, this::oneWay, shares::hasConverged);
         return shares.hasConverged()
                 ? Optional.empty()
-                : Optional.of("the share moved from " + NumberFormats.percent(shares.earlyShare()) + " to "
-                        + NumberFormats.percent(shares.lateShare())
-                        + " during the measurement: measure longer with '-- -r TIME'");
+                : Optional.of(new ForkFinding(
+                        "SHARE_NOT_CONVERGED",
+                        ForkImpact.DISTORTION,
+                        "share not converged",
+                        "the share moved from " + NumberFormats.percent(shares.earlyShare()) + " to "
+                                + NumberFormats.percent(shares.lateShare())
+                                + " during the measurement: measure longer with '-- -r TIME'"));
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.BulkFlow;
+import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
@@ -12,7 +14,6 @@ import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.impair.Impairment;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,12 +23,6 @@ final class CompetingSuite extends Suite {
     static final Metric SHARE = Metrics.fraction("competing:share");
     static final Metric QUEUEING_DELAY = Metric.descriptive("competing:queueingDelay", "ns");
     static final Metric QUEUE_DROPS = Metrics.fraction("competing:queueDrops");
-
-    private static final int FLOWS = 2;
-    /** Each common loss shrinks the difference between two windows by about 30%. */
-    private static final int CONVERGENCE_EPOCHS = 6;
-
-    private static final int MIN_MEASURED_EPOCHS = 3;
 
     CompetingSuite() {
         super(SuiteDescriptor.builder("competing", "CompetingBenchmark.oneWay", "Competing flow")
@@ -51,16 +46,20 @@ final class CompetingSuite extends Suite {
                 .build());
     }
 
-    /** Returns the shortest times after which a share can be valid. */
-    static IterationTimes minTimes(final NetworkPath path) {
-        return new IterationTimes(
-                path.epochTime(CONVERGENCE_EPOCHS, FLOWS), path.epochTime(MIN_MEASURED_EPOCHS, FLOWS));
+    @Override
+    public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
+        return minTimes(BulkFlow.of(path, params));
+    }
+
+    /** A share changes only at a loss or a probe, so that of a shorter measurement looks converged by mistake. */
+    static IterationTimes minTimes(final BulkFlow flow) {
+        final IterationTimes times = flow.competingTimes();
+        return new IterationTimes(times.warmUp(), times.measurement().dividedBy(2));
     }
 
     @Override
     public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
-        final Duration time = minTimes(path).warmUp();
-        return new IterationTimes(time, time);
+        return BulkFlow.of(path, params).competingTimes();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.SliceableTrial;
@@ -128,6 +129,16 @@ public class Suite {
         final Duration roundTrip = path.hasDelay() ? path.roundTrip() : Duration.ZERO;
         return new IterationTimes(
                 roundTrip.multipliedBy(WARM_UP_ROUND_TRIPS), roundTrip.multipliedBy(MEASURED_ROUND_TRIPS));
+    }
+
+    /**
+     * Returns the shortest warm-up and measurement that ensure a row's steady state on its path, at most the {@link #pathTimes}.
+     * The plan counts the rows that have less.
+     *
+     * @implSpec a fork that has less must report {@link IterationTimes#tooShort}, unless it has evidence of its steady state.
+     */
+    public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
+        return IterationTimes.ZERO;
     }
 
     /** Returns the time that an iteration of a row is expected to need for its metrics, however short JMH's time is. */

@@ -1,9 +1,12 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.BulkFlow;
 import io.fizeau.bench.fork.fixture.IterationExtension;
+import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
@@ -191,7 +194,9 @@ public final class TransportSuites implements SuiteProvider {
         }
         final Duration epochTime = path.epochTime(path.isLossLimited() ? MEASURED_LOSSES : 1, 1);
         final Duration operationTime = path.transferTime(OpenLoopParams.parseLong(params, "messageBytes", 0));
-        return new IterationTimes(path.rampUpTime(), path.loadedRoundTrip().multipliedBy(MEASURED_ROUND_TRIPS))
+        return new IterationTimes(
+                        BulkFlow.of(path, params).rampUpTime(),
+                        path.loadedRoundTrip().multipliedBy(MEASURED_ROUND_TRIPS))
                 .atLeast(new IterationTimes(Duration.ZERO, Collections.min(List.of(epochTime, MAX_EPOCH_TIME))))
                 .atLeast(new IterationTimes(operationTime, operationTime))
                 .atLeast(minTimes(path));
@@ -264,6 +269,14 @@ public final class TransportSuites implements SuiteProvider {
         @Override
         public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
             return streamTimes(path, params);
+        }
+
+        /** The client of a server that is not Fizeau's sends no bulk flow. */
+        @Override
+        public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
+            return path.isFast() || WorkloadLabel.isRequest(params)
+                    ? IterationTimes.ZERO
+                    : new IterationTimes(BulkFlow.of(path, params).rampUpTime(), Duration.ZERO);
         }
     }
 }

@@ -84,6 +84,8 @@ public enum Counter {
     LINK_UTILIZATION(LinkLoad.UTILIZATION),
     /** See {@link LinkLoad#RELAY_BUSY}. */
     RELAY_BUSY(LinkLoad.RELAY_BUSY),
+    /** See {@link LinkLoad#LATE_TRANSFERS}. */
+    LATE_TRANSFERS(LinkLoad.LATE_TRANSFERS),
     /** See {@link LinkLoad#BYTES_PER_RTT}. */
     BYTES_PER_RTT(LinkLoad.BYTES_PER_RTT),
     /** See {@link LinkLoad#WINDOW}. */

@@ -15,6 +15,7 @@ import static io.fizeau.results.diagnosis.Counter.WAKE_UPS;
 import static io.fizeau.results.diagnosis.Counter.WIRE_BYTES;
 
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.Saturation;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class LatencyRules {
     /** The causes outside client and server. What the link adds is known exactly, so it comes first. */
     private static final List<Function<Evidence, Optional<Diagnosis>>> ENVIRONMENT = List.of(
             LatencyRules::loss,
+            LatencyRules::lateTransfers,
             LatencyRules::linkRate,
             LatencyRules::linkDelay,
             CommonRules::emulator,
@@ -107,6 +109,14 @@ final class LatencyRules {
                         : new Diagnosis(
                                 Bottleneck.UNKNOWN,
                                 "packets are lost, but their recovery does not explain so high a latency"));
+    }
+
+    private static Optional<Diagnosis> lateTransfers(final Evidence row) {
+        return Diagnosis.when(
+                row.get(Counter.LATE_TRANSFERS) > LinkLoad.MAX_LATE_TRANSFERS,
+                Bottleneck.HARNESS,
+                "the link emulator adds over 10% to the transfer time of " + row.text(Counter.LATE_TRANSFERS)
+                        + " of the bytes");
     }
 
     private static Optional<Diagnosis> linkRate(final Evidence row) {

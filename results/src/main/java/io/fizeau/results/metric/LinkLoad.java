@@ -14,6 +14,9 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** The fraction of the time in which the emulator's thread had packets to forward. */
     public static final Metric RELAY_BUSY = Metrics.fraction("link:relayBusy");
 
+    /** The fraction of the bytes to whose modelled transfer time the emulator added over 10%; absent without a delay. */
+    public static final Metric LATE_TRANSFERS = Metrics.fraction("link:lateTransfers");
+
     /** The fraction of its rate that the busier direction used; absent if the rate is unlimited or uncertain. */
     public static final Metric UTILIZATION = Metrics.fraction("link:utilization");
 
@@ -26,7 +29,11 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** The {@link #RELAY_BUSY} above which the emulator delays packets. */
     public static final double MAX_RELAY_BUSY = 0.75;
 
-    private static final double FULL_UTILIZATION = 0.95;
+    /** The {@link #LATE_TRANSFERS} above which the emulator distorts a latency. Host stalls alone delay fewer. */
+    public static final double MAX_LATE_TRANSFERS = 0.5;
+
+    /** The {@link #UTILIZATION} from which the rate limit is the bottleneck. */
+    public static final double FULL_UTILIZATION = 0.95;
 
     /** Returns the load during a stored fork. */
     public static LinkLoad of(final ForkResult fork) {
@@ -51,5 +58,10 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** Returns whether the emulator's thread was the bottleneck, and not the rate limit. */
     public boolean isRelayLimited() {
         return !isFull() && get(RELAY_BUSY) > MAX_RELAY_BUSY;
+    }
+
+    /** Returns whether the emulator added over 10% to most transfer times. That distorts a latency, but need not limit a rate. */
+    public boolean prolongsTransfers() {
+        return get(LATE_TRANSFERS) > MAX_LATE_TRANSFERS;
     }
 }

@@ -52,7 +52,7 @@ public record FindingKind(String name, FindingCategory category) {
     public static final FindingKind DELIVERY_FAULT =
             new FindingKind(ForkFinding.DELIVERY_FAULT, FindingCategory.DELIVERY);
 
-    /** The iterations were too short for the steady state of the row's queues. */
+    /** The iterations were too short for the steady state of the row's queues or congestion control. */
     public static final FindingKind TOO_SHORT = new FindingKind("TOO_SHORT", FindingCategory.WORKLOAD);
 
     /** The forks ended before the trace. */

@@ -10,8 +10,11 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks that an emulated link applied its impairment and nothing else. One faulty fork invalidates the row. */
@@ -49,20 +52,19 @@ final class LinkRules {
                     overrunCount,
                     emulatedForks.size()));
         }
-        final long relayLimitedCount = emulatedForks.stream()
-                .map(LinkLoad::of)
-                .filter(LinkLoad::isRelayLimited)
-                .count();
-        if (relayLimitedCount > 0) {
-            findings.add(Finding.of(
-                    FindingKind.LINK_EMULATOR_LIMITED,
-                    relayLimitedCount > Finding.MAX_AFFECTED_FRACTION * emulatedForks.size(),
-                    "emulator too slow",
-                    "the link emulator was the bottleneck in {affected} of {forks:fork}: give the impairment a"
-                            + " rate that this host can forward, such as rate=100mbit",
-                    relayLimitedCount,
-                    emulatedForks.size()));
-        }
+        final boolean isLatency =
+                row.suite().filter(SuiteDescriptor::messageLatency).isPresent();
+        slowEmulator(
+                        emulatedForks,
+                        LinkLoad::isRelayLimited,
+                        "the link emulator was the bottleneck in {affected} of {forks:fork}: give the impairment a"
+                                + " rate that this host can forward, such as rate=100mbit")
+                .or(() -> slowEmulator(
+                        emulatedForks,
+                        load -> isLatency && load.prolongsTransfers(),
+                        "the link emulator added over 10% to the modelled transfer time in {affected} of {forks:fork}: give the"
+                                + " impairment a lower rate or a longer delay"))
+                .ifPresent(findings);
 
         if (emulatedForks.size() < row.successfulForks().size() && !NO_IMPAIRMENT.contains(impairment)) {
             findings.add(Finding.invalid(
@@ -72,6 +74,20 @@ final class LinkRules {
                     impairment));
         }
         return findings.build();
+    }
+
+    private static Optional<Finding> slowEmulator(
+            final List<ForkResult> forks, final Predicate<LinkLoad> isTooSlow, final String template) {
+        final long count = forks.stream().map(LinkLoad::of).filter(isTooSlow).count();
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(Finding.of(
+                        FindingKind.LINK_EMULATOR_LIMITED,
+                        count > Finding.MAX_AFFECTED_FRACTION * forks.size(),
+                        "emulator too slow",
+                        template,
+                        count,
+                        forks.size()));
     }
 
     private static Stream<Finding> fault(final Row row, final ForkResult fork) {

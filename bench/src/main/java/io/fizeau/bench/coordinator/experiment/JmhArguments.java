@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.bench.common.settings.JvmOptions;
-import io.fizeau.bench.suite.IterationTimes;
+import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.error.TransportException;
 import java.net.URLEncoder;
@@ -128,8 +128,7 @@ public record JmhArguments(
 
     /** Returns a copy with the time of a row's priming, which a short fixed warm-up skips. */
     public JmhArguments withPriming(final Suite suite, final Duration time) {
-        final Duration fixed = toDuration(warmupTime(suite)).multipliedBy(warmupIterations(suite));
-        final boolean isSkipped = !Suite.isPrimed(fixed, warmUpLimit());
+        final boolean isSkipped = !Suite.isPrimed(fixedTimes(suite).warmUp(), warmUpLimit());
         return new JmhArguments(options, warmup, minTimes, isSkipped ? Duration.ZERO : time, isBlock);
     }
 
@@ -320,6 +319,12 @@ public record JmhArguments(
     /** Returns the duration of all measurement iterations of a fork. */
     public Duration totalMeasurementTime() {
         return toDuration(measurementTime()).multipliedBy(measurementIterations());
+    }
+
+    /** Returns the warm-up of a suite's fork without its adaptive part, and the time of one measurement iteration. */
+    public IterationTimes fixedTimes(final Suite suite) {
+        return new IterationTimes(
+                toDuration(warmupTime(suite)).multipliedBy(warmupIterations(suite)), toDuration(measurementTime()));
     }
 
     /** Returns the duration of the longest iteration of a suite's fork. */

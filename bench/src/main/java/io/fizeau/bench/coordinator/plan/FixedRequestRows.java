@@ -12,7 +12,7 @@ import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.engine.PlannedRow;
-import io.fizeau.bench.suite.IterationTimes;
+import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;

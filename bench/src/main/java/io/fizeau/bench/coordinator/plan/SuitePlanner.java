@@ -19,11 +19,11 @@ import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.fork.fixture.IterationExtension;
+import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.bench.suite.BenchmarkCatalog;
-import io.fizeau.bench.suite.IterationTimes;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
@@ -173,7 +173,11 @@ public final class SuitePlanner implements RowCatalog {
                 workload,
                 slices,
                 jmhByRow,
-                Stream.of(links.notes(), validation.partialOptionWarnings(), settlingNotes(rows, jmh))
+                Stream.of(
+                                links.notes(),
+                                validation.partialOptionWarnings(),
+                                settlingNotes(rows, jmh),
+                                pathTimeNotes(rows, request.path(), jmh))
                         .flatMap(List::stream)
                         .toList());
     }
@@ -198,6 +202,26 @@ public final class SuitePlanner implements RowCatalog {
                 ? List.of()
                 : List.of("the steady state of the queues needs up to " + neededSeconds
                         + " s per row, which the plan includes.");
+    }
+
+    /** States what the rows need whose times the user has set too short for their path. */
+    private static List<String> pathTimeNotes(
+            final List<PlannedRow> rows, final NetworkPath path, final Function<PlannedRow, JmhArguments> jmh) {
+        final List<IterationTimes> unmet = new ArrayList<>();
+        for (final PlannedRow row : rows) {
+            final Suite suite = Suites.forPlanning(row.benchmark());
+            final IterationTimes needed = suite.minPathTimes(path.ofRow(row.params()), row.params());
+            if (!jmh.apply(row).fixedTimes(suite).covers(needed)) {
+                unmet.add(needed);
+            }
+        }
+        return unmet.stream()
+                .reduce(IterationTimes::atLeast)
+                .map(needed -> unmet.size() + " of " + NumberFormats.pluralize(rows.size(), "row")
+                        + " may get no verdict: congestion control needs JMH's " + needed.options()
+                        + " on this path, or the default times.")
+                .stream()
+                .toList();
     }
 
     /**

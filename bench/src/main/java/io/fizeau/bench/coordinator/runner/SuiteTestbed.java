@@ -32,6 +32,7 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.PathSyntax;
 import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.results.run.ManifestPath;
@@ -212,7 +213,10 @@ final class SuiteTestbed implements Testbed {
             final RunFolder folder, final PlannedRow row, final Duration time, final int index, final int round) {
         final List<String> arguments = new ArrayList<>(plan.experiment().jmh());
         arguments.addAll(List.of("-i", "1", "-r", time.toMillis() + "ms"));
-        final JmhArguments jmh = JmhArguments.parse(arguments).withBlocks(rows.sendsRequests());
+        final JmhArguments jmh = JmhArguments.parse(arguments)
+                .withMinTimes(new IterationTimes(
+                        rows.jmh(row).minTimes().warmUp(), Duration.ZERO)) // the search sets the length
+                .withBlocks(rows.sendsRequests());
         try (ForkRunner runner = newRunner(row.variant(), any -> jmh, folder)) {
             return runner.run(row, index, round);
         }

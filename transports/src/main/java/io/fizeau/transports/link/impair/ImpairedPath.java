@@ -150,6 +150,22 @@ public final class ImpairedPath {
                 - (rateLimiter.isStarted && rateLimiter.busyUntilNs - nowNs > 0 ? rateLimiter.queuedBytes(nowNs) : 0);
     }
 
+    /** Returns the bytes of the packets that were not lost on entry, including the framing. */
+    public long admittedBytes() {
+        return admittedBytes;
+    }
+
+    /** Returns the bytes of the released packets, including the framing and excluding duplicates. */
+    public long releasedBytes() {
+        return queue.releasedBytes();
+    }
+
+    /** Returns the time in which the rate limit passes some bytes; 0 without a limit. */
+    public long serialisationNs(final long bytes) {
+        final long bitsPerSecond = impairment.rateBitsPerSecond();
+        return bitsPerSecond == 0 ? 0 : (long) ((double) bytes * RateLimiter.BIT_NS_PER_BYTE_SECOND / bitsPerSecond);
+    }
+
     /** Returns the time since the queue last dropped a packet, or {@link Long#MAX_VALUE} if it never has. */
     public long timeSinceTailDropNs(final long nowNs) {
         return hasTailDrop ? nowNs - lastTailDropNs : Long.MAX_VALUE;
@@ -238,7 +254,7 @@ public final class ImpairedPath {
         /** Indicates a full queue. */
         static final long FULL = Long.MIN_VALUE;
 
-        private static final long BIT_NS_PER_BYTE_SECOND = 8_000_000_000L;
+        static final long BIT_NS_PER_BYTE_SECOND = 8_000_000_000L;
 
         private final long bitsPerSecond;
         private final long queueBytes;

@@ -14,6 +14,7 @@ final class PacketDelayQueue {
     private static final int MAX_HELD_BACK = 256;
 
     private final int maxPacketBytes;
+    private final int framingBytes;
     private final UnsafeBuffer slab;
     private final int[] lengths;
     private final long[] offerTimesNs;
@@ -31,6 +32,7 @@ final class PacketDelayQueue {
     private boolean isDuplicatePending;
 
     private long passedCount;
+    private long releasedBytes;
     private long duplicatedCount;
     private long reorderedCount;
     private long reorderTimeoutCount;
@@ -41,6 +43,7 @@ final class PacketDelayQueue {
 
     PacketDelayQueue(final PathLimits limits) {
         maxPacketBytes = limits.packetBytes();
+        framingBytes = limits.framingBytes();
         slab = new UnsafeBuffer(ByteBuffer.allocateDirect(limits.packets() * maxPacketBytes));
         lengths = new int[limits.packets()];
         offerTimesNs = new long[limits.packets()];
@@ -55,6 +58,10 @@ final class PacketDelayQueue {
 
     boolean hasCapacityFor(final int length) {
         return freeCount > 0 && length <= maxPacketBytes;
+    }
+
+    long releasedBytes() {
+        return releasedBytes;
     }
 
     boolean canHoldBack() {
@@ -152,6 +159,7 @@ final class PacketDelayQueue {
             isDuplicatePending = false;
         } else {
             recordDelay(slot, nowNs);
+            releasedBytes += lengths[slot] + framingBytes;
             isDuplicatePending = isDuplicated[slot];
         }
         if (!isDuplicatePending) {

@@ -98,6 +98,11 @@ final class FanOutSwitch {
         return "10.91." + receiver + ".2";
     }
 
+    /** Returns the impaired paths of both directions. */
+    List<ImpairedPath> paths() {
+        return Stream.concat(Stream.of(toReceivers), Stream.of(toServer)).toList();
+    }
+
     List<TunDevice> receiverDevices() {
         return receiverDevices;
     }

@@ -261,6 +261,7 @@ public final class TunKind implements LinkKind {
                     forwarder.log());
             fanOut = relay.call(() -> {
                 forwarder.setFanOut(target);
+                relay.measureTransfers(target.paths());
                 return Optional.of(target);
             });
             return IntStream.range(0, receiverCount)

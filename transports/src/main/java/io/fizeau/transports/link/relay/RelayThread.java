@@ -4,6 +4,7 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.LinkPacket;
+import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PlantedLoss;
 import java.time.Duration;
@@ -40,6 +41,8 @@ public final class RelayThread implements AutoCloseable {
     /** The duration of the duty cycles that forwarded packets. Written by the relay thread. */
     private long busyNs;
     /** Written by the relay thread. */
+    private TransferMeter transfers;
+    /** Written by the relay thread. */
     private volatile String errorMessage = "";
 
     /**
@@ -51,6 +54,7 @@ public final class RelayThread implements AutoCloseable {
         this.name = name;
         this.forwarder = forwarder;
         this.paths = initialPaths;
+        this.transfers = meterOf(initialPaths);
         this.runner = new AgentRunner(new RelayIdleStrategy(), this::onError, null, new RelayAgent());
         this.thread = AgentRunner.startOnThread(runner, task -> {
             final Thread newThread = new Thread(task, name);
@@ -91,7 +95,17 @@ public final class RelayThread implements AutoCloseable {
     public void setPaths(final LinkPaths newPaths) {
         paths = newPaths;
         busyNs = 0;
+        transfers = meterOf(newPaths);
         forwarder.log().clear();
+    }
+
+    private static TransferMeter meterOf(final LinkPaths paths) {
+        return new TransferMeter(paths.impairment(), List.of(paths.toServer(), paths.toClient()));
+    }
+
+    /** Measures the transfers on new paths that the forwarder uses instead. Must be called from a task passed to {@link #call}. */
+    public void measureTransfers(final List<ImpairedPath> forwarderPaths) {
+        transfers = new TransferMeter(paths.impairment(), forwarderPaths);
     }
 
     /** Returns the paths. Must be called from a task passed to {@link #call}. */
@@ -100,11 +114,12 @@ public final class RelayThread implements AutoCloseable {
     }
 
     /**
-     * Adds the busy time of this thread, and the state of the rate limits, to the details of a report. Must be
+     * Adds the busy time and the late transfers of this thread, and the state of the rate limits, to the details of a report. Must be
      * called from a task passed to {@link #call}.
      */
     public Map<String, String> withLoad(final Map<String, String> details) {
         final Map<String, String> all = new HashMap<>(details);
+        all.putAll(transfers.counters());
         all.put("relayBusyNs", Long.toString(busyNs));
         all.put("toServer.bytes", Long.toString(paths.toServer().sentBytes(System.nanoTime())));
         all.put("toClient.bytes", Long.toString(paths.toClient().sentBytes(System.nanoTime())));
@@ -167,6 +182,7 @@ public final class RelayThread implements AutoCloseable {
             if (workCount > 0) {
                 busyNs += System.nanoTime() - startNs;
             }
+            transfers.onDutyCycle(startNs, workCount);
             return workCount;
         }
 

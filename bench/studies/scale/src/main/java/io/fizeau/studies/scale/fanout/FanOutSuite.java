@@ -1,12 +1,12 @@
 package io.fizeau.studies.scale.fanout;
 
 import io.fizeau.bench.engine.HostMemory;
+import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.ArrivalPattern;
 import io.fizeau.bench.fork.recovery.LossPattern;
-import io.fizeau.bench.suite.IterationTimes;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.error.TransportException;
