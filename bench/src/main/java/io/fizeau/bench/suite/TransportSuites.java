@@ -276,7 +276,7 @@ public final class TransportSuites implements SuiteProvider {
         public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
             return path.isFast() || WorkloadLabel.isRequest(params)
                     ? IterationTimes.ZERO
-                    : new IterationTimes(BulkFlow.of(path, params).rampUpTime(), Duration.ZERO);
+                    : new IterationTimes(BulkFlow.of(path, params).minRampUpTime(), Duration.ZERO);
         }
     }
 }

@@ -6,9 +6,12 @@ import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LinkRulesTest {
     @TempDir
@@ -85,6 +88,26 @@ class LinkRulesTest {
 
         builder.closed(4, "tcp-nio", 8000).note("link", "tun").note("link.status", "DELAY_INACCURATE");
         assertThat(validity().reasons()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RoundTripBenchmark.closed, 0.9, true",
+        "OpenLoopBenchmark.offered, 0.9, true",
+        "OpenLoopBenchmark.offered, 0.2, false",
+        "ThroughputBenchmark.oneWay, 0.9, false"
+    })
+    void shouldInvalidateALatencyIfTheEmulatorProlongsMostTransfers(String benchmark, double late, boolean isInvalid) {
+        builder.overLink(
+                0,
+                benchmark,
+                Map.of("transport", "tcp-nio", "impair", "delay=5ms"),
+                Map.of("link:relayBusy", 0.1, "link:lateTransfers", late));
+
+        assertThat(validity().findings().stream()
+                        .filter(Finding::invalidates)
+                        .anyMatch(finding -> finding.kind().equals(FindingKind.LINK_EMULATOR_LIMITED)))
+                .isEqualTo(isInvalid);
     }
 
     private Validity validity() {

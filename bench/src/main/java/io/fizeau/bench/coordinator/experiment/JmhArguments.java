@@ -20,6 +20,7 @@ import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
 import org.openjdk.jmh.runner.options.TimeValue;
 
@@ -132,9 +133,14 @@ public record JmhArguments(
         return new JmhArguments(options, warmup, minTimes, isSkipped ? Duration.ZERO : time, isBlock);
     }
 
-    /** Returns a copy for blocks, or for forks. */
-    public JmhArguments withBlocks(final boolean usesBlocks) {
-        return new JmhArguments(options, warmup, minTimes, priming, usesBlocks);
+    /** Returns a copy with the same warm-up, and one measurement iteration of exactly the given time. */
+    public JmhArguments withOneIteration(final Duration time) {
+        final Options step = new OptionsBuilder()
+                .parent(options)
+                .measurementIterations(1)
+                .measurementTime(TimeValue.milliseconds(time.toMillis()))
+                .build();
+        return new JmhArguments(step, warmup, new IterationTimes(minTimes.warmUp(), Duration.ZERO), priming, isBlock);
     }
 
     /** Returns the arguments with only the last value of each option, or throws if an option is not supported. */

@@ -32,14 +32,12 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
-import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.PathSyntax;
 import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.results.run.ManifestPath;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Variant;
 import io.fizeau.transports.link.LinkControlServer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -210,13 +208,7 @@ final class SuiteTestbed implements Testbed {
 
     @Override
     public ForkOutcome runStep(
-            final RunFolder folder, final PlannedRow row, final Duration time, final int index, final int round) {
-        final List<String> arguments = new ArrayList<>(plan.experiment().jmh());
-        arguments.addAll(List.of("-i", "1", "-r", time.toMillis() + "ms"));
-        final JmhArguments jmh = JmhArguments.parse(arguments)
-                .withMinTimes(new IterationTimes(
-                        rows.jmh(row).minTimes().warmUp(), Duration.ZERO)) // the search sets the length
-                .withBlocks(rows.sendsRequests());
+            final RunFolder folder, final PlannedRow row, final JmhArguments jmh, final int index, final int round) {
         try (ForkRunner runner = newRunner(row.variant(), any -> jmh, folder)) {
             return runner.run(row, index, round);
         }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.source;
 
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.engine.ForkLauncher;
@@ -7,7 +8,6 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
-import java.time.Duration;
 import java.util.Map;
 
 /** The resources of a plan's forks on this host, such as the emulated link. Used by one thread. */
@@ -25,10 +25,10 @@ public interface Testbed extends AutoCloseable {
      * Runs one step of a sweep, as {@link ForkLauncher#run} runs a planned fork. Only a source of open loops implements this.
      *
      * @param row a planned row with another rate.
-     * @param time the measurement time.
+     * @param jmh the options of the planned row, with the step's measurement time.
      */
     default ForkOutcome runStep(
-            final RunFolder folder, final PlannedRow row, final Duration time, final int index, final int round) {
+            final RunFolder folder, final PlannedRow row, final JmhArguments jmh, final int index, final int round) {
         throw new UnsupportedOperationException("this source has no rate to sweep");
     }
 

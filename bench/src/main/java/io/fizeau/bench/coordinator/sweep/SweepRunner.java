@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.sweep;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.BracketEntry;
@@ -137,8 +138,8 @@ public final class SweepRunner {
         progress.onDetail(title);
 
         final long startNs = System.nanoTime();
-        final ForkOutcome outcome =
-                excuseLoadShedding(testbed.runStep(folder, row, duration, recorder.forkCount(), round));
+        final JmhArguments jmh = plan.rows().jmh(baseRow).withOneIteration(duration);
+        final ForkOutcome outcome = excuseLoadShedding(testbed.runStep(folder, row, jmh, recorder.forkCount(), round));
         if (!rowSweep.isConfirming()) {
             elapsedNs += System.nanoTime() - startNs;
             stepCount++;

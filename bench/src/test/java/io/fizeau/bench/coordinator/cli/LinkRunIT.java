@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests runs over an impaired link in their own network namespace. */
 @Tag("ci")
@@ -72,6 +74,19 @@ class LinkRunIT {
             assertThat(notes.get(0).get("impairment").asText())
                     .startsWith("loss=10%:delay=2ms:seed=")
                     .isNotEqualTo(notes.get(1).get("impairment").asText());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"throughput", "competing"})
+    void shouldNameTheTimesOfAFlowThatWasTooShort(String suite) throws IOException, InterruptedException {
+        String command = "run --suites " + suite + " --transports tcp-nio --sizes 1KiB --rounds 1 --skip-tck"
+                + " --impair up.loss=10%:delay=50ms:rate=100mbit -- -p congestion=reno -w 100ms -r 200ms";
+        try (FizeauProcess fizeau = FizeauProcess.start(home, command.split(" ", -1))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            JsonNode findings = manifest().get("forks").get(0).get("findings");
+            assertThat(findings.findValuesAsText("kind")).contains("TOO_SHORT");
+            assertThat(findings.toString()).containsPattern("needs JMH's -w \\d+s");
         }
     }
 

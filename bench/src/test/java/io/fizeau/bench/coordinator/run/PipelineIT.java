@@ -18,6 +18,7 @@ import io.fizeau.bench.coordinator.cli.JmhJar;
 import io.fizeau.bench.coordinator.experiment.ClassPath;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.YamlFile;
 import io.fizeau.bench.coordinator.plan.Plan;
@@ -46,7 +47,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -264,8 +264,8 @@ class PipelineIT {
         }
 
         @Override
-        public ForkOutcome runStep(RunFolder folder, PlannedRow row, Duration time, int index, int round) {
-            return forks.runOpenLoop(row, time, CAPACITY_PER_SECOND);
+        public ForkOutcome runStep(RunFolder folder, PlannedRow row, JmhArguments jmh, int index, int round) {
+            return forks.runOpenLoop(row, jmh.totalMeasurementTime(), CAPACITY_PER_SECOND);
         }
 
         @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.results.stats.RatioEstimate;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -37,7 +38,7 @@ abstract class DifferentialCases {
             Long.parseLong(System.getenv().getOrDefault("FIZEAU_SEED", "" + new SplittableRandom().nextInt(1_000_000)));
 
     private static final String SELECTION = System.getenv().getOrDefault("FIZEAU_CASE", "");
-    private static final boolean IS_SMOKE = SELECTION.equals("smoke");
+    static final boolean IS_SMOKE = SELECTION.equals("smoke");
 
     private static final int REFERENCE_RUNS = 5;
     private static final double MAX_HIDDEN_ERROR = 0.25;
@@ -74,8 +75,8 @@ abstract class DifferentialCases {
         return 2;
     }
 
-    @TestFactory
-    Stream<DynamicTest> shouldAgreeWithTheReference() {
+    /** Returns the names of the cases that this run checks, in order. */
+    final List<String> selectedCases() {
         String selection = IS_SMOKE
                 ? ""
                         + (1
@@ -88,7 +89,18 @@ abstract class DifferentialCases {
                         fixedCases().keySet().stream().sorted(),
                         IntStream.rangeClosed(1, drawnCaseCount()).mapToObj(Integer::toString))
                 : Stream.of(selection.split(",", -1));
-        return names.map(name -> DynamicTest.dynamicTest(name, () -> checkCase(name)));
+        return names.toList();
+    }
+
+    /** Returns a new generator with the seed of a drawn case. */
+    final SplittableRandom randomOf(String name) {
+        return new SplittableRandom(
+                new SplittableRandom(SEED).nextLong() + (getClass().getSimpleName() + name).hashCode());
+    }
+
+    @TestFactory
+    Stream<DynamicTest> shouldAgreeWithTheReference() {
+        return selectedCases().stream().map(name -> DynamicTest.dynamicTest(name, () -> checkCase(name)));
     }
 
     @AfterEach
@@ -107,9 +119,7 @@ abstract class DifferentialCases {
         System.out.printf("%n%s FIZEAU_SEED=%d FIZEAU_CASE=%s%n", getClass().getSimpleName(), SEED, name);
         try {
             if (name.matches("\\d+")) {
-                long caseSeed =
-                        new SplittableRandom(SEED).nextLong() + (getClass().getSimpleName() + name).hashCode();
-                checkDrawn(new SplittableRandom(caseSeed), Integer.parseInt(name));
+                checkDrawn(randomOf(name), Integer.parseInt(name));
             } else {
                 assertThat(fixedCases()).containsKey(name);
                 fixedCases().get(name).execute();

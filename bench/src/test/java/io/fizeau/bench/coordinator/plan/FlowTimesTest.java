@@ -1,0 +1,98 @@
+package io.fizeau.bench.coordinator.plan;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.fork.fixture.IterationTimes;
+import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
+import io.fizeau.transports.link.impair.Impairment;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FlowTimesTest {
+    private static final String DEEP_QUEUE = "delay=20ms:rate=10mbit:queue=1600k";
+    private static final String HEAVY_LOSS = "up.loss=15%:delay=50ms:rate=100mbit:queue=1250k";
+
+    @ParameterizedTest
+    @CsvSource({
+        "competing, " + DEEP_QUEUE + ", 200",
+        "competing, delay=2ms:rate=20mbit:queue=320k, 60",
+        "throughput, " + HEAVY_LOSS + ", 30",
+        "throughput, loss=10%:delay=1ms, 30"
+    })
+    void shouldWarmUpLongerUnlessTheFlowIsTcpWithCubic(String suite, String link, long minSeconds) {
+        assertThat(warmUpSeconds(plan(suite, "tcp-nio", link))).isLessThan(minSeconds / 2);
+        assertThat(warmUpSeconds(plan(suite, "tcp-nio", link, "-p", "congestion=bbr")))
+                .isGreaterThanOrEqualTo(minSeconds);
+        assertThat(warmUpSeconds(plan(suite, "arq-selective", link))).isGreaterThanOrEqualTo(minSeconds);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"competing, " + DEEP_QUEUE + ", -w 203s -r 35s", "throughput, " + HEAVY_LOSS + ", -w 30s"})
+    void shouldNameTheTimesThatARowLacks(String suite, String link, String needed) {
+        assertThat(plan(suite, "tcp-nio", link, "-p", "congestion=bbr", "-w", "5s")
+                        .notes())
+                .anyMatch(note -> note.contains("needs JMH's " + needed + " on this path"));
+        String[] enough = ("-p congestion=bbr " + needed).split(" ", -1);
+        assertThat(plan(suite, "tcp-nio", link, enough).notes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {DEEP_QUEUE, HEAVY_LOSS, "delay=100ms", "loss=1%:rate=1mbit", "loss=40%:delay=1ms"})
+    void shouldPlanForEverySuiteAtLeastWhatItNeeds(String link) {
+        NetworkPath path = NetworkPath.of(Impairment.parse(link));
+        for (Suite suite : Suites.installed()) {
+            for (String congestion : List.of("cubic", "bbr", "host")) {
+                Map<String, String> params = Map.of("congestion", congestion);
+                IterationTimes needed = suite.minPathTimes(path, params);
+                assertThat(needed.equals(IterationTimes.ZERO)
+                                || suite.pathTimes(path, params).covers(needed))
+                        .as(suite + " with " + congestion)
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void shouldKeepTheWarmUpOfTheLinkInAStepOfASweep() {
+        SuitePlan plan = Plans.plan(
+                Experiment.ofSweep().with(TRANSPORTS, List.of("tcp-nio")).with(IMPAIR, List.of("delay=400ms")),
+                Plans.HOST);
+
+        JmhArguments step = plan.jmh(plan.rows().get(0)).withOneIteration(Duration.ofSeconds(2));
+
+        assertThat(step.fixedTimes(TransportSuites.OPEN_LOOP))
+                .isEqualTo(new IterationTimes(Duration.ofSeconds(8), Duration.ofSeconds(2)));
+    }
+
+    private static long warmUpSeconds(SuitePlan plan) {
+        PlannedRow row = plan.rows().get(0);
+        return plan.jmh(row)
+                .fixedTimes(Suites.forPlanning(row.benchmark()))
+                .warmUp()
+                .toSeconds();
+    }
+
+    private static SuitePlan plan(String suite, String transport, String link, String... jmh) {
+        return Plans.plan(
+                Experiment.ofSuites()
+                        .with(SUITES, List.of(suite))
+                        .with(TRANSPORTS, List.of(transport))
+                        .with(IMPAIR, List.of(link))
+                        .withJmh(List.of(jmh)),
+                Plans.HOST);
+    }
+}
