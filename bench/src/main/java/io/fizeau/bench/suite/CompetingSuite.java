@@ -80,7 +80,12 @@ final class CompetingSuite extends Suite {
 
     @Override
     public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
-        return requireReliable(transport).or(() -> requireOrderIfReliable(transport));
+        return requireReliable(transport);
+    }
+
+    @Override
+    public boolean needsOrder() {
+        return true;
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.SliceableTrial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
-import io.fizeau.bench.fork.load.CreditBasedStream;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
@@ -163,6 +162,17 @@ public class Suite {
         return List.of();
     }
 
+    /**
+     * Returns whether the suite needs a reliable transport to deliver in order, as a one-way stream does. The planner then announces
+     * the transport's ordered mode, or rejects a transport that cannot use one.
+     *
+     * @implSpec the benchmark must open a {@link io.fizeau.bench.fork.fixture.StreamTrial}, or else apply
+     *     {@link io.fizeau.bench.fork.fixture.TrialTransport#withOrder}.
+     */
+    public boolean needsOrder() {
+        return false;
+    }
+
     /** Returns what the suite needs and a transport lacks, such as {@code a duplex transport}; empty if it can be measured. */
     public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
         return Optional.empty();
@@ -187,11 +197,6 @@ public class Suite {
     /** Returns the {@link #unmetRequirement} of a suite that a lost message would stall. */
     protected static Optional<String> requireReliable(final ConfiguredTransport transport) {
         return transport.guarantees().has(Guarantee.RELIABLE) ? Optional.empty() : Optional.of("guaranteed delivery");
-    }
-
-    /** Returns the {@link #unmetRequirement} of a one-way stream, whose server takes an overtaken message for a lost one. */
-    protected static Optional<String> requireOrderIfReliable(final ConfiguredTransport transport) {
-        return CreditBasedStream.supports(transport.guarantees()) ? Optional.empty() : Optional.of("in-order delivery");
     }
 
     @Override

@@ -257,8 +257,8 @@ public final class TransportSuites implements SuiteProvider {
         }
 
         @Override
-        public Optional<String> unmetRequirement(final ConfiguredTransport transport) {
-            return requireOrderIfReliable(transport);
+        public boolean needsOrder() {
+            return true;
         }
 
         @Override

@@ -85,6 +85,25 @@ public final class ConfiguredTransport {
         return new ConfiguredTransport(spec, transport, newSettings, layers);
     }
 
+    /** Returns whether the transport offers {@link StandardOptions#ORDERED}. */
+    public boolean hasOrderedMode() {
+        return transport.options().contains(StandardOptions.ORDERED);
+    }
+
+    /** Returns this stack with {@link StandardOptions#ORDERED}; empty if it is ordered already, has no such mode, or its spec declines it. */
+    public Optional<ConfiguredTransport> inOrderedMode() {
+        if (!hasOrderedMode()
+                || settings.isExplicit(StandardOptions.ORDERED)
+                || guarantees().has(Guarantee.ORDERED)) {
+            return Optional.empty();
+        }
+        return Optional.of(new ConfiguredTransport(
+                spec.with(StandardOptions.ORDERED.name(), "true"),
+                transport,
+                settings.with(StandardOptions.ORDERED, "true"),
+                layers));
+    }
+
     /** Returns the guarantees of the whole stack. */
     public Guarantees guarantees() {
         Guarantees guarantees = transport.guarantees(settings);

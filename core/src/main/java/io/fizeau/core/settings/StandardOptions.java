@@ -21,6 +21,15 @@ public final class StandardOptions {
             Duration.ofMinutes(5),
             "timeout for establishing a connection, including its handshake");
 
+    /**
+     * The ordered mode of a transport whose messages are otherwise independent. With {@code true}, the transport must declare
+     * {@link io.fizeau.core.transport.Guarantee#ORDERED}. A suite that needs that guarantee sets it.
+     */
+    public static final Option<Boolean> ORDERED = Option.flag(
+            "ordered",
+            false,
+            "deliver the messages of independent calls or streams in order, as the one-way suites need; use the same value on both sides");
+
     private static final int MAX_SOCKET_BUFFER_BYTES = 1 << 30;
 
     private static final String SEND_BUFFER = "sendBuffer";

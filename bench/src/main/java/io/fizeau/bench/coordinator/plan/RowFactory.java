@@ -10,6 +10,7 @@ import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
@@ -289,6 +290,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         final Optional<String> requirement = benchmark
                 .suite()
                 .unmetRequirement(transport)
+                .or(() -> unmetOrder(benchmark, transport))
                 .or(() -> hasRandomLoss(benchmark)
                         ? benchmark.suite().unmetRequirementUnderLoss(transport).map(text -> text + " on a lossy link")
                         : Optional.empty());
@@ -297,6 +299,17 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                 || skip(
                         transport,
                         benchmark.suiteName() + " (" + benchmark.methodName() + ") needs " + requirement.get());
+    }
+
+    /** A fork selects the ordered mode only for a server that it starts. */
+    private Optional<String> unmetOrder(final SelectedBenchmark benchmark, final ConfiguredTransport transport) {
+        if (!benchmark.suite().needsOrder()) {
+            return Optional.empty();
+        }
+        return TrialTransport.unmetOrder(
+                request.server().isExternal()
+                        ? transport
+                        : transport.inOrderedMode().orElse(transport));
     }
 
     private boolean hasRandomLoss(final SelectedBenchmark benchmark) {

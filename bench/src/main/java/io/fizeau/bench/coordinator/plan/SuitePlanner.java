@@ -173,9 +173,34 @@ public final class SuitePlanner implements RowCatalog {
                 workload,
                 slices,
                 jmhByRow,
-                Stream.of(links.notes(), validation.partialOptionWarnings(), settlingNotes(rows, jmh))
+                Stream.of(
+                                links.notes(),
+                                validation.partialOptionWarnings(),
+                                settlingNotes(rows, jmh),
+                                orderNotes(rows, registry))
                         .flatMap(List::stream)
                         .toList());
+    }
+
+    /** Names the transports that a suite switches to their ordered mode. */
+    private static List<String> orderNotes(
+            final List<PlannedRow> rows, final Function<PlannedRow, Transports> registry) {
+        final Map<String, Set<String>> specsBySuite = new LinkedHashMap<>();
+        for (final PlannedRow row : rows) {
+            final Suite suite = Suites.forPlanning(row.benchmark());
+            if (suite.needsOrder()
+                    && SlicePlan.transport(row, registry)
+                            .flatMap(ConfiguredTransport::inOrderedMode)
+                            .isPresent()) {
+                specsBySuite
+                        .computeIfAbsent(suite.label(), any -> new LinkedHashSet<>())
+                        .add(TransportRows.transport(row));
+            }
+        }
+        return specsBySuite.entrySet().stream()
+                .map(entry -> entry.getKey() + " needs in-order delivery, so it sets ordered=true for "
+                        + String.join(", ", entry.getValue()) + '.')
+                .toList();
     }
 
     /** States the longest time that a row needs for its steady state, and whether rows lack theirs. */

@@ -191,11 +191,6 @@ public final class CreditBasedStream implements AutoCloseable {
         return idleRoundTripNs;
     }
 
-    /** Returns false for a transport that is reliable but unordered: the server would take an overtaken message for a lost one. */
-    public static boolean supports(final Guarantees guarantees) {
-        return guarantees.has(Guarantee.ORDERED) || !guarantees.has(Guarantee.RELIABLE);
-    }
-
     /** Returns the maximum number of unacknowledged messages. */
     public int window() {
         return window;

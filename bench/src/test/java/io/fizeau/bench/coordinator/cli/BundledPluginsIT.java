@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The transports netty and grpc need no option, although their libraries are not on Fizeau's class path. */
 class BundledPluginsIT {
@@ -51,6 +53,45 @@ class BundledPluginsIT {
     @Test
     void shouldRejectTheLayerBatchOverHttp() {
         assertThat(DryRun.of(home, "run", "--transports=http1+batch").error()).contains("needs a duplex transport");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http2?wait=spin", "grpc?rpc=unary"})
+    void shouldSelectTheOrderedModeOnlyWhereASuiteNeedsIt(String spec) {
+        assertThat(DryRun.of(home, "run", "--suites=roundtrip,throughput", "--transports=grpc," + spec)
+                        .plan())
+                .containsIgnoringWhitespaces(
+                        "throughput needs in-order delivery, so it sets ordered=true for " + spec + '.')
+                .containsOnlyOnce("in-order");
+        assertThat(DryRun.of(home, "run", "--suites=throughput", "--transports=" + spec + "&ordered=false")
+                        .error())
+                .contains("needs in-order delivery: set ordered=true");
+    }
+
+    @Test
+    void shouldNotAssumeTheOrderedModeOfARunningServer() {
+        assertThat(DryRun.of(home, "run", "--suites=throughput", "--server=127.0.0.1:1", "--transports=http2")
+                        .error())
+                .contains("set ordered=true in the spec of client and server");
+        assertThat(DryRun.of(
+                                home,
+                                "run",
+                                "--suites=throughput",
+                                "--server=127.0.0.1:1",
+                                "--transports=http2?ordered=true")
+                        .plan())
+                .doesNotContain("in-order");
+    }
+
+    @Test
+    @Tag("ci")
+    void shouldMeasureAStreamInTheOrderedModeAndReportThat() throws IOException, InterruptedException {
+        String arguments =
+                "run --rounds 1 --skip-tck --suites throughput --sizes 32 --transports http2 -- -wi 0 -i 1 -r 100ms";
+        try (FizeauProcess fizeau = FizeauProcess.start(home, arguments.split(" "))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            assertThat(fizeau.out()).containsPattern("settings +throughput:[^\\n]* ordered=true");
+        }
     }
 
     @Test

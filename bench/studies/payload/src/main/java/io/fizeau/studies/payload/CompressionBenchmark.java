@@ -3,6 +3,7 @@ package io.fizeau.studies.payload;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
+import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.fork.load.CreditBasedStream;
 import io.fizeau.bench.fork.load.PhaseCounts;
 import io.fizeau.bench.fork.load.SampleData;
@@ -141,7 +142,7 @@ public class CompressionBenchmark extends ClientServerBenchmark {
     }
 
     private BenchmarkFixture open(final String spec) {
-        return new BenchmarkFixture(settings(spec, SendMode.BATCHED, messageBytes)
+        return new BenchmarkFixture(TrialTransport.withOrder(settings(spec, SendMode.BATCHED, messageBytes))
                 .withWorkload(Workload.ofParams(Workload.NO_SIZES, payload)));
     }
 

@@ -105,6 +105,11 @@ public final class PayloadSuites implements SuiteProvider {
             return List.of("lz4", "zstd");
         }
 
+        @Override
+        public boolean needsOrder() {
+            return true;
+        }
+
         /** The search for the break-even leaves a connection idle for seconds, and then saturates a fast link. */
         @Override
         public Optional<String> unmetRequirement(final ConfiguredTransport transport) {

@@ -4,6 +4,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.SendStatus;
+import io.fizeau.plugins.loop.PendingBytes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
@@ -17,8 +18,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that makes one unary call per message, with many calls in flight on one HTTP/2 connection. It delivers the
- * responses in call order, each when its call has completed.
+ * A client that makes one unary call per message, with many calls in flight on one HTTP/2 connection. It delivers each
+ * response when its call has completed. In the ordered mode, it first waits for the earlier calls.
  */
 final class ClientUnaryConnection extends GrpcConnection {
     /** The limits of the calls in flight. A unary call has no other flow control. */
@@ -27,9 +28,10 @@ final class ClientUnaryConnection extends GrpcConnection {
     private static final int MAX_REQUEST_BYTES = 8 << 20;
 
     private final ManagedChannel channel;
-    private final Queue<UnaryCall> calls = new ConcurrentLinkedQueue<>();
+    private final boolean isOrdered;
+    private final Queue<UnaryCall> orderedCalls = new ConcurrentLinkedQueue<>();
     private final AtomicInteger callCount = new AtomicInteger();
-    private final AtomicInteger requestBytes = new AtomicInteger();
+    private final PendingBytes requests;
     private volatile boolean isPaused; // written by the event loop, as are hasOpened and hasFailed
     private volatile boolean hasOpened;
     private volatile boolean hasFailed;
@@ -41,6 +43,8 @@ final class ClientUnaryConnection extends GrpcConnection {
             final ConnectionHandler handler) {
         super(node, remoteAddress, handler, false);
         this.channel = channel;
+        this.isOrdered = node.ordersCalls();
+        this.requests = new PendingBytes(MAX_REQUEST_BYTES, isOrdered);
     }
 
     /** Starts to connect, and returns this connection. */
@@ -74,7 +78,7 @@ final class ClientUnaryConnection extends GrpcConnection {
         if (hasFailed) {
             return SendStatus.CLOSED;
         }
-        return isPaused || callCount.get() >= MAX_CALLS || requestBytes.get() >= MAX_REQUEST_BYTES
+        return isPaused || callCount.get() >= MAX_CALLS || requests.isFull()
                 ? SendStatus.BACK_PRESSURED
                 : SendStatus.ACCEPTED;
     }
@@ -83,8 +87,10 @@ final class ClientUnaryConnection extends GrpcConnection {
     protected void append(final DirectBuffer buffer, final int offset, final int length) {
         final UnaryCall listener = new UnaryCall(length);
         callCount.incrementAndGet();
-        requestBytes.addAndGet(length);
-        calls.add(listener);
+        requests.add(length);
+        if (isOrdered) {
+            orderedCalls.add(listener);
+        }
         final ClientCall<byte[], byte[]> call = channel.newCall(EchoService.UNARY, CallOptions.DEFAULT);
         call.start(listener, new Metadata());
         call.request(1);
@@ -145,14 +151,21 @@ final class ClientUnaryConnection extends GrpcConnection {
             if (trailers.containsKey(EchoService.NO_RESPONSE)) {
                 response = null;
             }
+            if (!isOrdered) {
+                deliver();
+                return;
+            }
             isComplete = true;
-            for (UnaryCall head = calls.peek(); head != null && head.isComplete; head = calls.peek()) {
-                calls.remove();
-                requestBytes.addAndGet(-head.length);
-                callCount.decrementAndGet();
-                if (head.response != null) {
-                    dispatchMessage(head.response);
-                }
+            for (UnaryCall head = orderedCalls.peek(); head != null && head.isComplete; head = orderedCalls.peek()) {
+                orderedCalls.remove().deliver();
+            }
+        }
+
+        private void deliver() {
+            requests.remove(length);
+            callCount.decrementAndGet();
+            if (response != null) {
+                dispatchMessage(response);
             }
         }
     }

@@ -62,6 +62,10 @@ final class GrpcNode extends LoopNode {
                 : Optional.empty();
     }
 
+    boolean ordersCalls() {
+        return grpc.ordersCalls();
+    }
+
     @Override
     protected Listener bind(final InetSocketAddress address, final ConnectionHandler handler) throws IOException {
         final ChannelListener listener = new ChannelListener(this);

@@ -4,6 +4,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
@@ -47,13 +48,13 @@ public final class GrpcTransport extends LoopTransport {
 
     @Override
     public String description() {
-        return "plaintext gRPC over Netty: a bidirectional stream, or unary calls with rpc=unary";
+        return "plaintext gRPC over Netty: a bidirectional stream, or independent calls with rpc=unary";
     }
 
     @Override
     public List<Option<?>> options() {
         final List<Option<?>> options = new ArrayList<>(super.options());
-        options.addAll(0, List.of(RPC, WINDOW, EXECUTOR));
+        options.addAll(0, List.of(RPC, StandardOptions.ORDERED, WINDOW, EXECUTOR));
         return List.copyOf(options);
     }
 
@@ -64,7 +65,10 @@ public final class GrpcTransport extends LoopTransport {
             throw TransportException.badRequest("grpc: executor=application needs threading=internal and rpc=stream");
         }
         final Guarantees guarantees = super.guarantees(settings);
-        return settings.get(RPC) == RpcType.STREAM ? guarantees.with(Guarantee.DUPLEX) : guarantees;
+        if (settings.get(RPC) == RpcType.STREAM) {
+            return guarantees.with(Guarantee.DUPLEX);
+        }
+        return settings.get(StandardOptions.ORDERED) ? guarantees : guarantees.without(Guarantee.ORDERED);
     }
 
     @Override
@@ -78,6 +82,7 @@ public final class GrpcTransport extends LoopTransport {
                 loopSettings(settings),
                 new GrpcSettings(
                         settings.get(RPC),
+                        settings.get(StandardOptions.ORDERED),
                         settings.get(WINDOW),
                         !settings.isExplicit(WINDOW),
                         settings.get(EXECUTOR) == CallbackExecutor.APPLICATION),

@@ -15,13 +15,15 @@ import java.util.Queue;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** The server side of a client's unary calls. It delivers the requests in call order. */
+/** The server side of a client's unary calls. It delivers each request when it is complete, or else in call order. */
 final class ServerUnaryConnection extends RespondingConnection {
     private static final byte[] EMPTY = {};
 
     private final Channel channel;
-    // Event loop only. A call moves to the second queue when its request is dispatched.
-    private final Queue<UnaryCall> receivingCalls = new ArrayDeque<>();
+    private final boolean isOrdered;
+    // Event loop only. A call joins the first queue when its request is complete, or in the ordered mode when it
+    // starts.
+    private final Queue<UnaryCall> waitingCalls = new ArrayDeque<>();
     private final Queue<UnaryCall> dispatchedCalls = new ArrayDeque<>();
     private boolean isPaused;
 
@@ -29,11 +31,14 @@ final class ServerUnaryConnection extends RespondingConnection {
             final GrpcNode node, final Channel channel, final Address remoteAddress, final ConnectionHandler handler) {
         super(node, remoteAddress, handler);
         this.channel = channel;
+        this.isOrdered = node.ordersCalls();
     }
 
     ServerCall.Listener<byte[]> startCall(final ServerCall<byte[], byte[]> call) {
         final UnaryCall unaryCall = new UnaryCall(call);
-        receivingCalls.add(unaryCall);
+        if (isOrdered) {
+            waitingCalls.add(unaryCall);
+        }
         call.request(1);
         return unaryCall;
     }
@@ -84,10 +89,10 @@ final class ServerUnaryConnection extends RespondingConnection {
     }
 
     private void dispatchRequests() {
-        for (UnaryCall head = receivingCalls.peek();
+        for (UnaryCall head = waitingCalls.peek();
                 !isPaused && head != null && head.request != null;
-                head = receivingCalls.peek()) {
-            dispatchedCalls.add(receivingCalls.remove());
+                head = waitingCalls.peek()) {
+            dispatchedCalls.add(waitingCalls.remove());
             dispatchMessage(head.request);
         }
     }
@@ -113,6 +118,8 @@ final class ServerUnaryConnection extends RespondingConnection {
             request = receivedMessage;
             if (request == null) {
                 dispatchClose(CloseReason.PROTOCOL_ERROR);
+            } else if (!isOrdered) {
+                waitingCalls.add(this);
             }
             dispatchRequests();
         }

@@ -31,6 +31,9 @@ import org.agrona.DirectBuffer;
 final class ConnectionPool extends CallbackConnection implements ClientOwner<CheckedExchange> {
     private static final long TIMEOUT_CHECK_MS = 100;
 
+    /** The pool takes each chunk at once, and its requests are all alike, so flow control need not limit the responses. */
+    private static final int WINDOW_BYTES = 1 << 30;
+
     private final RequestTemplate template;
     private final ClientConfig config;
     private final int maxStreams;
@@ -148,7 +151,7 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
                                 ? (int) TimeUnit.NANOSECONDS.toMillis(timeoutNs / (2L * addresses.size()))
                                 : node.settings().connectTimeoutMs());
         final ClientChannel<CheckedExchange> connection = template.isHttp2
-                ? new Http2ClientChannel<>(this, config, channel)
+                ? new Http2ClientChannel<>(this, config, channel, WINDOW_BYTES)
                 : new Http1ClientChannel<>(this, config, channel);
         connections.add(connection);
         activeCount++;

@@ -10,6 +10,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DelegatingDecompressorFrameListener;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
@@ -28,25 +29,27 @@ import java.util.Objects;
 /** An HTTP/2 connection. Its first request follows the preface at once (RFC 9113, 3.4). Others wait for the server's SETTINGS. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes its stream
 final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
-    /** The owner takes each chunk at once, so flow control need not limit the responses. */
-    private static final int WINDOW_BYTES = 1 << 30;
 
     private final Http2Connection connection = new DefaultHttp2Connection(false);
     private final IntObjectMap<E> exchangesByStream = new IntObjectHashMap<>();
     private final Http2ConnectionHandler codec;
     private final Http2Headers headers;
+    private final int windowBytes;
     private int offeredSlots; // written by the event loop, as is hasSettings
     private boolean hasSettings;
 
-    Http2ClientChannel(final ClientOwner<E> owner, final ClientConfig config, final Channel channel) {
+    /** Creates a channel with a flow control window of at least 64 KiB, for each response and for all together. */
+    Http2ClientChannel(
+            final ClientOwner<E> owner, final ClientConfig config, final Channel channel, final int windowBytes) {
         super(owner, config, channel);
+        this.windowBytes = windowBytes;
         final Events events = new Events();
         connection.addListener(events);
         this.codec = new Http2ConnectionHandlerBuilder()
                 .connection(connection)
                 .initialSettings(new Http2Settings()
                         .pushEnabled(false)
-                        .initialWindowSize(WINDOW_BYTES)
+                        .initialWindowSize(windowBytes)
                         .maxHeaderListSize(MAX_HEADER_BYTES))
                 .frameListener(
                         config.decompresses() ? new DelegatingDecompressorFrameListener(connection, events, 0) : events)
@@ -128,7 +131,11 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
                 throws Http2Exception {
             if (!hasSettings) {
                 hasSettings = true;
-                connection.local().flowController().incrementWindowSize(connection.connectionStream(), WINDOW_BYTES);
+                connection
+                        .local()
+                        .flowController()
+                        .incrementWindowSize(
+                                connection.connectionStream(), windowBytes - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
                 onReady();
             }
             offerSlots();

@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
@@ -34,11 +35,10 @@ import java.util.Objects;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write of the headers also fails the data
 final class Http2ServerConnection extends HttpServerConnection {
-    /** The window of each stream and of the connection. It exceeds TCP's usual one, so that it does not limit the rate. */
-    private static final int WINDOW_BYTES = 16 << 20;
 
     private final Http2Connection connection = new DefaultHttp2Connection(true);
     private final Http2ConnectionHandler codec;
+    private final int windowBytes; // of each stream, and of the connection
     private boolean hasSettings;
 
     Http2ServerConnection(
@@ -47,12 +47,13 @@ final class Http2ServerConnection extends HttpServerConnection {
             final ChannelListener listener,
             final ConnectionHandler handler) {
         super(node, channel, listener, handler);
+        this.windowBytes = node.options.get(Http2Transport.WINDOW);
         final Events events = new Events();
         connection.addListener(events);
         this.codec = new Http2ConnectionHandlerBuilder()
                 .connection(connection)
                 .initialSettings(new Http2Settings()
-                        .initialWindowSize(WINDOW_BYTES)
+                        .initialWindowSize(windowBytes)
                         .maxConcurrentStreams(HttpNode.MAX_STREAMS)
                         .maxHeaderListSize(maxHeaderBytes))
                 .frameListener(events)
@@ -109,7 +110,11 @@ final class Http2ServerConnection extends HttpServerConnection {
                 throws Http2Exception {
             if (!hasSettings) {
                 hasSettings = true;
-                connection.local().flowController().incrementWindowSize(connection.connectionStream(), WINDOW_BYTES);
+                connection
+                        .local()
+                        .flowController()
+                        .incrementWindowSize(
+                                connection.connectionStream(), windowBytes - Http2CodecUtil.DEFAULT_WINDOW_SIZE);
             }
         }
 

@@ -26,14 +26,15 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * A client that sends each message as a POST on one channel, and delivers the responses in request order. A failed request has
- * lost a message, so it closes the connection. Confined to the event loop.
+ * A client that sends each message as a POST on one channel, and delivers each response when it is complete, or else in
+ * request order. A failed request has lost a message, so it closes the connection. Confined to the event loop.
  */
 final class HttpClientConnection extends LoopConnection implements ClientOwner<MessageExchange> {
     private final HttpNode node;
     private final ClientChannel<MessageExchange> client;
-    private final Queue<MessageExchange> inFlight = new ArrayDeque<>();
+    private final Queue<MessageExchange> orderedExchanges = new ArrayDeque<>();
     private final UnwrittenBytes unwritten;
+    private int inFlightCount;
     private int freeSlots;
     private boolean hasOpened;
     private boolean isConnected; // HTTP/2 opens before the server has answered its preface
@@ -48,7 +49,7 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
             final ConnectionHandler handler) {
         super(node, address, handler, false);
         this.node = node;
-        this.unwritten = new UnwrittenBytes(node.settings().batchBytes());
+        this.unwritten = new UnwrittenBytes(node);
         final HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/");
         head.headers().set(HttpHeaderNames.HOST, address.text());
         final String http1Head = "POST / HTTP/1.1\r\nHost: " + address.text() + "\r\nContent-Length: ";
@@ -59,7 +60,7 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
                 HttpNode.MAX_STREAMS,
                 false);
         this.client = node.transport.isHttp2
-                ? new Http2ClientChannel<>(this, config, channel)
+                ? new Http2ClientChannel<>(this, config, channel, node.options.get(Http2Transport.WINDOW))
                 : new Http1ClientChannel<>(this, config, channel);
     }
 
@@ -89,7 +90,10 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
         final MessageExchange exchange = new MessageExchange(client, maxMessageBytes());
         final ByteBuf body = copyTo(client.channel.alloc().ioBuffer(length), buffer, offset, length);
         freeSlots--;
-        inFlight.add(exchange);
+        inFlightCount++;
+        if (node.isOrdered) {
+            orderedExchanges.add(exchange);
+        }
         unwritten.add(client.write(exchange, body), length);
     }
 
@@ -109,7 +113,7 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
     /** A response shows that the server's handler has received the message. */
     @Override
     protected SendStatus halfClose() {
-        if (inFlight.isEmpty()) {
+        if (inFlightCount == 0) {
             return SendStatus.ACCEPTED;
         }
         return flush() == SendStatus.CLOSED ? SendStatus.CLOSED : SendStatus.BACK_PRESSURED;
@@ -153,11 +157,19 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
     @Override
     public void onResponse(final MessageExchange exchange) {
         exchange.onComplete();
-        while (!inFlight.isEmpty() && inFlight.element().hasSucceeded()) {
-            final MessageExchange oldest = inFlight.remove();
-            if (oldest.status() == HttpResponseStatus.OK.code()) {
-                dispatchReadable(oldest.content);
+        if (node.isOrdered) {
+            while (!orderedExchanges.isEmpty() && orderedExchanges.element().hasSucceeded()) {
+                deliver(orderedExchanges.remove());
             }
+        } else if (exchange.hasSucceeded()) {
+            deliver(exchange);
+        }
+    }
+
+    private void deliver(final MessageExchange exchange) {
+        inFlightCount--;
+        if (exchange.status() == HttpResponseStatus.OK.code()) {
+            dispatchReadable(exchange.content);
         }
     }
 
@@ -189,7 +201,7 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
             node.reportRejection(RecoveryAction.FAIL_BENCHMARK, remoteAddress(), tlsFailure.orElse(client.failure()));
             dispatchClose(CloseReason.PROTOCOL_ERROR);
         } else if (isConnected) {
-            dispatchClose(isIoError || !inFlight.isEmpty() ? CloseReason.PEER_LOST : CloseReason.PEER_CLOSED);
+            dispatchClose(isIoError || inFlightCount > 0 ? CloseReason.PEER_LOST : CloseReason.PEER_CLOSED);
         } else {
             dispatchClose(CloseReason.UNREACHABLE);
         }

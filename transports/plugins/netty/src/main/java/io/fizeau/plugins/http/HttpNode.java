@@ -33,6 +33,7 @@ final class HttpNode extends LoopNode {
 
     final HttpTransport transport;
     final Settings options;
+    final boolean isOrdered;
 
     private final Optional<TlsContexts> tls;
     private int acceptedChannelCount; // of those that are still open
@@ -46,6 +47,7 @@ final class HttpNode extends LoopNode {
         super(settings, context);
         this.transport = transport;
         this.options = options;
+        this.isOrdered = transport.isOrdered(options);
         this.tls = tls;
     }
 

@@ -34,8 +34,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayQueue;
 
 /**
- * An accepted HTTP connection. It delivers the content of each POST as one message, in the order in which the requests began.
- * An invalid request has lost a message, so it closes the connection. Confined to the event loop.
+ * An accepted HTTP connection. It delivers the content of each POST as one message: when it is complete, or else
+ * in the order in which the requests began. An invalid request has lost a message, so it closes the connection. Confined to the event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
 abstract class HttpServerConnection extends RespondingConnection {
@@ -61,6 +61,7 @@ abstract class HttpServerConnection extends RespondingConnection {
     private final MemoryAccount memory = new MemoryAccount();
     private long bufferedBytes;
     private long reservedBytes;
+    private long reservedResponseBytes;
     private int stalledTicks;
     private boolean isFlushScheduled;
     private boolean isPaused;
@@ -77,7 +78,7 @@ abstract class HttpServerConnection extends RespondingConnection {
         this.listener = listener;
         this.maxHeaderBytes = node.options.get(HttpTransport.MAX_HEADER);
         this.timeoutNs = node.options.get(HttpTransport.REQUEST_TIMEOUT).toNanos();
-        this.unwritten = new UnwrittenBytes(node.settings().batchBytes());
+        this.unwritten = new UnwrittenBytes(node);
     }
 
     /** Returns the handlers of the protocol, which call {@link #onHead} and {@link #onContent}. */
@@ -137,19 +138,22 @@ abstract class HttpServerConnection extends RespondingConnection {
         } else if (reserve(streamId, chunk.readableBytes())) {
             request.content.writeBytes(chunk, chunk.readerIndex(), chunk.readableBytes());
             request.isComplete = isLast;
-            dispatchRequests();
+            if (node.isOrdered) {
+                while (!receiving.isEmpty() && oldestRequest().isComplete) {
+                    dispatch(oldestRequest());
+                }
+            } else if (isLast) {
+                dispatch(request);
+            }
         }
     }
 
-    private void dispatchRequests() {
-        while (!receiving.isEmpty() && oldestRequest().isComplete) {
-            final Request request = oldestRequest();
-            receiving.remove(request.streamId);
-            bufferedBytes -= REQUEST_BYTES + request.content.readableBytes();
-            stalledTicks = 0;
-            unansweredStreams.addInt(request.streamId);
-            dispatchReadable(request.content);
-        }
+    private void dispatch(final Request request) {
+        receiving.remove(request.streamId);
+        bufferedBytes -= REQUEST_BYTES + request.content.readableBytes();
+        stalledTicks = 0;
+        unansweredStreams.addInt(request.streamId);
+        dispatchReadable(request.content);
     }
 
     private Request oldestRequest() {
@@ -175,7 +179,22 @@ abstract class HttpServerConnection extends RespondingConnection {
         if (unwritten.isFull()) {
             channel.flush();
         }
-        return !unwritten.isFull();
+        return !unwritten.isFull() && reserveResponses();
+    }
+
+    /** Returns whether the memory budget covers the large responses that a further one would overtake. */
+    private boolean reserveResponses() {
+        final long excessBytes = unwritten.excessBytes();
+        if (excessBytes > reservedResponseBytes && !isClosing) {
+            try {
+                memory.reserve(0, excessBytes - reservedResponseBytes);
+                reservedResponseBytes = excessBytes;
+            } catch (final MemoryBudgetExceededException e) {
+                channel.flush();
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override
@@ -245,11 +264,13 @@ abstract class HttpServerConnection extends RespondingConnection {
     private void onTick() {
         final boolean awaitsRequest = !isPaused && (isDecoding() || !receiving.isEmpty());
         stalledTicks = awaitsRequest || !unwritten.isEmpty() ? stalledTicks + 1 : 0;
-        if (stalledTicks <= TICKS_PER_TIMEOUT) {
+        // Other requests may overtake the oldest one, so their progress must not extend its time.
+        final boolean isOverdue = !isPaused && !receiving.isEmpty() && ++oldestRequest().ticks > TICKS_PER_TIMEOUT;
+        if (stalledTicks <= TICKS_PER_TIMEOUT && !isOverdue) {
             return;
         }
         final String limit = " within requestTimeout=" + Quantity.DURATION.format(timeoutNs);
-        if (!unwritten.isEmpty()) {
+        if (!unwritten.isEmpty() && stalledTicks > TICKS_PER_TIMEOUT) {
             reject("it did not read its responses" + limit);
         } else if (receiving.isEmpty()) {
             reject("it did not complete a header" + limit);
@@ -305,6 +326,7 @@ abstract class HttpServerConnection extends RespondingConnection {
         private final int streamId;
         private final ByteBuf content;
         private boolean isComplete;
+        private int ticks; // for which it has been the oldest
 
         Request(final int streamId, final int maxMessageBytes) {
             this.streamId = streamId;

@@ -2,6 +2,7 @@ package io.fizeau.plugins.http;
 
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
+import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
@@ -43,7 +44,7 @@ abstract class HttpTransport extends LoopTransport {
     }
 
     @Override
-    public final List<Option<?>> options() {
+    public List<Option<?>> options() {
         final List<Option<?>> options = new ArrayList<>(super.options());
         options.add(TLS);
         options.addAll(TlsContexts.options());
@@ -54,8 +55,14 @@ abstract class HttpTransport extends LoopTransport {
 
     @Override
     public final Guarantees guarantees(final Settings settings) {
-        final Guarantees guarantees = super.guarantees(settings).with(Guarantee.REJECTS_GARBAGE);
+        final Guarantees ordered = super.guarantees(settings).with(Guarantee.REJECTS_GARBAGE);
+        final Guarantees guarantees = isOrdered(settings) ? ordered : ordered.without(Guarantee.ORDERED);
         return settings.get(TLS) ? guarantees.with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED) : guarantees;
+    }
+
+    /** Returns whether messages are delivered in the order in which their requests began. */
+    final boolean isOrdered(final Settings settings) {
+        return !isHttp2 || settings.get(StandardOptions.ORDERED);
     }
 
     @Override
@@ -83,6 +90,6 @@ abstract class HttpTransport extends LoopTransport {
     @Override
     public final Node open(final Settings settings, final NodeContext context) {
         final Optional<TlsContexts> tls = settings.get(TLS) ? Optional.of(TlsContexts.of(settings)) : Optional.empty();
-        return new HttpNode(this, loopSettings(settings), settings, tls, context);
+        return new HttpNode(this, loopSettings(settings), resolve(settings), tls, context);
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.plugins.http;
 
+import io.fizeau.plugins.loop.PendingBytes;
 import io.netty.channel.ChannelFuture;
 
 /**
@@ -7,29 +8,34 @@ import io.netty.channel.ChannelFuture;
  * that wait for HTTP/2's flow control. Confined to the event loop.
  */
 final class UnwrittenBytes {
-    private static final int MIN_LIMIT_BYTES = 64 << 10;
-
     /** An estimate of the head, so that a message without content counts too. */
     private static final int HEAD_BYTES = 32;
 
     private final int limitBytes;
-    private long bytes;
+    private final PendingBytes pending;
 
-    UnwrittenBytes(final int batchBytes) {
-        this.limitBytes = Math.max(MIN_LIMIT_BYTES, batchBytes);
+    UnwrittenBytes(final HttpNode node) {
+        this.limitBytes =
+                Math.max(PendingBytes.UNWRITTEN_LIMIT_BYTES, node.settings().batchBytes());
+        this.pending = new PendingBytes(limitBytes, node.isOrdered);
     }
 
     /** Counts a message until its write has succeeded or failed. */
     void add(final ChannelFuture write, final int contentBytes) {
-        bytes += HEAD_BYTES + contentBytes;
-        write.addListener(done -> bytes -= HEAD_BYTES + contentBytes);
+        pending.add(HEAD_BYTES + contentBytes);
+        write.addListener(done -> pending.remove(HEAD_BYTES + contentBytes));
     }
 
     boolean isEmpty() {
-        return bytes == 0;
+        return pending.bytes() == 0;
     }
 
     boolean isFull() {
-        return bytes >= limitBytes;
+        return pending.isFull();
+    }
+
+    /** Returns by how much large messages exceed the limit; 0 or less if they do not. */
+    long excessBytes() {
+        return pending.bytes() - limitBytes;
     }
 }

@@ -5,6 +5,7 @@ import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.plugins.loop.LoopConnection;
+import io.fizeau.plugins.loop.PendingBytes;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +47,6 @@ import org.jspecify.annotations.Nullable;
 final class QuicConnection extends LoopConnection {
     private static final int PREFIX_BYTES = Integer.BYTES;
 
-    /** The bytes that may wait for the congestion window or for flow control; Netty's default high water mark. */
-    private static final int MAX_UNWRITTEN_BYTES = 64 << 10;
-
     /** Upper bounds for the headers of a packet, and for what the library's last report of its window may have missed. */
     private static final int HEADER_BYTES = 100;
 
@@ -56,6 +55,10 @@ final class QuicConnection extends LoopConnection {
     private final QuicNode node;
     private final boolean isServer;
     private final List<QuicStreamChannel> streams = new ArrayList<>();
+    /** The bytes that wait for the congestion window or for flow control, in total and for each stream. */
+    private final PendingBytes unwritten;
+
+    private final LongArrayList unwrittenBytesByStream = new LongArrayList();
     private final UnsafeBuffer outbound = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer inbound = new UnsafeBuffer(0, 0);
 
@@ -66,7 +69,6 @@ final class QuicConnection extends LoopConnection {
     private boolean hasOpened;
     private boolean isPaused;
     private int finishedInputCount;
-    private long unwrittenBytes;
     private long uncheckedPackets; // written since the library was last known to hold nothing back
     private boolean isNearWindowLimit;
     private boolean hasSentSinceKeepAlive;
@@ -77,6 +79,7 @@ final class QuicConnection extends LoopConnection {
         super(node, remoteAddress, handler, isServer);
         this.node = node;
         this.isServer = isServer;
+        this.unwritten = new PendingBytes(PendingBytes.UNWRITTEN_LIMIT_BYTES, node.streamCount() == 1);
     }
 
     /** Starts the handshake over an unregistered socket, of which this connection takes ownership. */
@@ -152,6 +155,7 @@ final class QuicConnection extends LoopConnection {
 
     void addStream(final QuicStreamChannel stream) {
         streams.add(stream);
+        unwrittenBytesByStream.addLong(0);
         stream.config().setAutoRead(!isPaused);
         stream.pipeline()
                 .addLast(
@@ -229,7 +233,7 @@ final class QuicConnection extends LoopConnection {
         if (isOutputShut || !isActive()) {
             return SendStatus.CLOSED;
         }
-        return unwrittenBytes < MAX_UNWRITTEN_BYTES ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+        return unwritten.isFull() ? SendStatus.BACK_PRESSURED : SendStatus.ACCEPTED;
     }
 
     @Override
@@ -252,11 +256,13 @@ final class QuicConnection extends LoopConnection {
         if (frames != null) {
             batch = null;
             final int length = frames.readableBytes();
-            final QuicStreamChannel stream = streams.get(nextStreamIndex);
-            nextStreamIndex = (nextStreamIndex + 1) % streams.size();
-            unwrittenBytes += length;
+            final int index = takeStream();
+            final QuicStreamChannel stream = streams.get(index);
+            unwritten.add(length);
+            unwrittenBytesByStream.setLong(index, unwrittenBytesByStream.getLong(index) + length);
             final Future<?> write = stream.writeAndFlush(frames).addListener(written -> {
-                unwrittenBytes -= length;
+                unwritten.remove(length);
+                unwrittenBytesByStream.setLong(index, unwrittenBytesByStream.getLong(index) - length);
                 hasSentSinceKeepAlive = true;
             });
             uncheckedPackets += 1 + length / QuicNode.MAX_DATAGRAM_BYTES;
@@ -265,12 +271,25 @@ final class QuicConnection extends LoopConnection {
         }
     }
 
+    /** Returns the index of the next stream in turn that has the fewest unwritten bytes, so that nothing queues behind a large message. */
+    private int takeStream() {
+        int best = nextStreamIndex;
+        for (int i = 1; i < streams.size() && unwrittenBytesByStream.getLong(best) > 0; i++) {
+            final int index = (nextStreamIndex + i) % streams.size();
+            if (unwrittenBytesByStream.getLong(index) < unwrittenBytesByStream.getLong(best)) {
+                best = index;
+            }
+        }
+        nextStreamIndex = (best + 1) % streams.size();
+        return best;
+    }
+
     @Override
     protected SendStatus flushStatus() {
         if (!isActive()) {
             return SendStatus.CLOSED;
         }
-        return unwrittenBytes == 0 && hasSentEverything(Objects.requireNonNull(channel))
+        return unwritten.bytes() == 0 && hasSentEverything(Objects.requireNonNull(channel))
                 ? SendStatus.ACCEPTED
                 : SendStatus.BACK_PRESSURED;
     }

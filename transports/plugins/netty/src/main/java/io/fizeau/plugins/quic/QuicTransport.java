@@ -26,7 +26,7 @@ import java.util.Set;
 
 /**
  * Length-prefixed messages over QUIC (RFC 9000). One stream delivers them in order. With several streams, consecutive
- * messages take different streams, so a lost packet delays only the later messages of its own stream. Stateless.
+ * messages take different streams, so a lost packet delays only the later messages of its own stream. The ordered mode is one stream. Stateless.
  */
 public final class QuicTransport extends LoopTransport {
     private static final Option<Integer> STREAMS = Option.integer(
@@ -34,7 +34,7 @@ public final class QuicTransport extends LoopTransport {
             1,
             1,
             128,
-            "the number of independent streams that messages or batches take in turn; only 1 keeps their order; must match the peer");
+            "the number of independent streams that messages or batches take in turn; ordered=true uses only one; must match the peer");
     private static final Option<Duration> LIVENESS =
             StandardOptions.liveness(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofHours(1));
 
@@ -77,7 +77,7 @@ public final class QuicTransport extends LoopTransport {
 
     @Override
     public List<Option<?>> options() {
-        final List<Option<?>> options = new ArrayList<>(List.of(STREAMS));
+        final List<Option<?>> options = new ArrayList<>(List.of(STREAMS, StandardOptions.ORDERED));
         options.addAll(super.options());
         options.addAll(List.of(
                 WINDOW,
@@ -101,7 +101,7 @@ public final class QuicTransport extends LoopTransport {
         final Guarantees common = super.guarantees(settings);
         final Set<Guarantee> guarantees = EnumSet.of(Guarantee.DUPLEX, Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED);
         for (final Guarantee guarantee : Guarantee.values()) {
-            if (common.has(guarantee) && (guarantee != Guarantee.ORDERED || settings.get(STREAMS) == 1)) {
+            if (common.has(guarantee) && (guarantee != Guarantee.ORDERED || streamCount(settings) == 1)) {
                 guarantees.add(guarantee);
             }
         }
@@ -137,7 +137,7 @@ public final class QuicTransport extends LoopTransport {
 
     @Override
     protected Settings resolve(final Settings settings) {
-        return settings.withDefault(WINDOW, (int) Math.max(
+        return settings.with(STREAMS, Integer.toString(streamCount(settings))).withDefault(WINDOW, (int) Math.max(
                 WINDOW.defaultValue(),
                 Math.min(
                         MAX_WINDOW_BYTES,
@@ -149,14 +149,18 @@ public final class QuicTransport extends LoopTransport {
     @Override
     public int windowBytes(final Settings settings) {
         return (int)
-                Math.min(resolve(settings).get(WINDOW), (long) settings.get(STREAMS) * streamWindowBytes(settings));
+                Math.min(resolve(settings).get(WINDOW), (long) streamCount(settings) * streamWindowBytes(settings));
+    }
+
+    private static int streamCount(final Settings settings) {
+        return settings.get(StandardOptions.ORDERED) ? 1 : settings.get(STREAMS);
     }
 
     /** A paused receiver buffers up to the sum of the stream windows, whatever the connection's window is. */
     private int streamWindowBytes(final Settings settings) {
         return settings.get(STREAM_WINDOW) > 0
                 ? settings.get(STREAM_WINDOW)
-                : Math.max(MIN_DERIVED_STREAM_WINDOW_BYTES, resolve(settings).get(WINDOW) / settings.get(STREAMS));
+                : Math.max(MIN_DERIVED_STREAM_WINDOW_BYTES, resolve(settings).get(WINDOW) / streamCount(settings));
     }
 
     @Override
@@ -164,7 +168,7 @@ public final class QuicTransport extends LoopTransport {
         return new QuicNode(
                 loopSettings(settings),
                 new QuicSettings(
-                        settings.get(STREAMS),
+                        streamCount(settings),
                         resolve(settings).get(WINDOW),
                         streamWindowBytes(settings),
                         settings.get(RECEIVE_BUFFER),

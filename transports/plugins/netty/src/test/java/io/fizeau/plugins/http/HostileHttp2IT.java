@@ -102,9 +102,10 @@ class HostileHttp2IT {
     }
 
     @Test
-    void shouldDeliverNothingAfterAResetRequest() throws IOException {
-        try (HttpEchoServer server = new HttpEchoServer(SPEC);
-                HttpEchoClient validClient = new HttpEchoClient(SPEC, server.address()).awaitOpen();
+    void shouldDeliverNothingAfterAResetRequestInTheOrderedMode() throws IOException {
+        final String spec = SPEC + "&ordered=true";
+        try (HttpEchoServer server = new HttpEchoServer(spec);
+                HttpEchoClient validClient = new HttpEchoClient(spec, server.address()).awaitOpen();
                 RawHttp2Client peer = new RawHttp2Client(server.address())) {
             final int first = peer.begin("POST", 0);
             peer.request("POST", new byte[1]);

@@ -63,9 +63,28 @@ class HttpSlowPeersIT {
     }
 
     @Test
-    void shouldTimeOutAStreamThatHoldsBackLaterOnes() throws IOException {
+    void shouldTimeOutAStreamThatOthersOvertake() throws IOException {
         try (HttpEchoServer server = new HttpEchoServer(HTTP2);
-                HttpEchoClient validClient = new HttpEchoClient(HTTP2, server.address()).awaitOpen();
+                RawHttp2Client peer = new RawHttp2Client(server.address())) {
+            peer.begin("POST", 0);
+            await().atMost(TIMEOUT)
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> {
+                        if (server.rejectedCount() == 0) {
+                            peer.request("POST", new byte[1]);
+                        }
+                        return server.rejectedCount() > 0;
+                    });
+            server.assertRejected("408");
+            assertThat(server.messageCount).hasPositiveValue();
+        }
+    }
+
+    @Test
+    void shouldTimeOutAStreamThatHoldsBackLaterOnes() throws IOException {
+        final String spec = HTTP2 + "&ordered=true";
+        try (HttpEchoServer server = new HttpEchoServer(spec);
+                HttpEchoClient validClient = new HttpEchoClient(spec, server.address()).awaitOpen();
                 RawHttp2Client peer = new RawHttp2Client(server.address())) {
             final int slow = peer.begin("POST", 0);
             peer.request("POST", new byte[1]);

@@ -48,11 +48,11 @@ class HttpUnreadResponsesIT {
             for (int i = 0; i < 100; i++) {
                 peer.request("POST", new byte[MESSAGE_BYTES]);
             }
-            // The 64 KiB of four responses fill the limit. The handler receives the other requests after the close.
+            // Sixteen independent responses fill the limit. The handler receives the other requests after the close.
             await().atMost(TIMEOUT).until(() -> {
                 final long count = server.messageCount.get();
                 final boolean isRejected = server.rejectedCount() > 0;
-                assertThat(isRejected || count <= 4).as("%d responses", count).isTrue();
+                assertThat(isRejected || count <= 16).as("%d responses", count).isTrue();
                 return isRejected;
             });
             server.assertRejected("did not read its responses");

@@ -75,7 +75,7 @@ class PlainHttpClientIT {
 
     /** The TCK skips what a transport does not declare, so it cannot detect a missing declaration. */
     @ParameterizedTest
-    @ValueSource(strings = {"http1?tls=true", "http2?tls=true"})
+    @ValueSource(strings = {"http1?tls=true", "http2?tls=true&ordered=true"})
     void shouldDeclareEverythingButDuplex(String spec) {
         assertThat(Transports.installed().resolve(spec).availability().isAvailable())
                 .isTrue();
