@@ -298,9 +298,8 @@ public final class EchoHandler implements ConnectionHandler {
                 corruptCount++;
                 return Delivery.CONSUMED;
             }
-            if (sequences.onMessage(BenchmarkFrame.sequence(buffer, offset))) {
-                unpublishedBytes += length;
-            }
+            sequences.onMessage(BenchmarkFrame.sequence(buffer, offset));
+            unpublishedBytes += length;
             if (isEcho) {
                 stallDetector.heartbeat();
             } else if (isSink && --messagesUntilCredit <= 0) {
@@ -548,7 +547,7 @@ public final class EchoHandler implements ConnectionHandler {
         }
 
         void publishCounts() {
-            final long receivedCount = sequences.inOrderCount();
+            final long receivedCount = sequences.arrivalCount(); // an overtaken message costs as much as any other
             final long newMessages = receivedCount - publishedReceivedCount;
             if (newMessages > 0) {
                 messages.add(newMessages);

@@ -8,7 +8,6 @@ import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.stream.Stream;
@@ -98,9 +97,8 @@ final class OpenLoopRules {
                                         "messages reordered",
                                         "{messages:message} out of order",
                                         guarantees.contains("ordered"))
-                                // Requests on different connections have no order.
-                                .filter(finding ->
-                                        !WorkloadLabel.isRequest(row.key().params())))
+                                // Independent calls, streams and connections overtake each other by design.
+                                .filter(finding -> !isReliable || guarantees.contains("ordered")))
                 .flatMap(findings -> findings);
     }
 

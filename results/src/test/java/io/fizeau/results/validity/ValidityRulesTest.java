@@ -283,6 +283,16 @@ class ValidityRulesTest {
                 .containsPattern(" aeron-udp[^,:\\n]*: 3 messages out of order\\.");
     }
 
+    @Test
+    void shouldNotWarnThatAReliableUnorderedTransportReorders() {
+        builder.transport("http2", "spinning", "reliable");
+        addOpenLoop("http2", "messages:reordered");
+
+        assertThat(RunResults.read(builder.write()).summaryText())
+                .contains("http2")
+                .doesNotContain("out of order");
+    }
+
     private void addOpenLoop(final String spec, final String faultCounter) {
         builder.customMetrics(
                 0,

@@ -45,6 +45,7 @@ public final class StandingQueue {
         Arrays.fill(minLatenciesNs, NO_SAMPLE);
         shift = INITIAL_SHIFT;
         arrivedCount = 0;
+        lastOffsetNs = 0;
         longestSilenceNs = 0;
         secondLongestSilenceNs = 0;
     }
@@ -63,7 +64,7 @@ public final class StandingQueue {
         }
         lastArrivalNs = nowNs;
         final long offsetNs = Math.max(0, intendedNs - originNs);
-        lastOffsetNs = offsetNs;
+        lastOffsetNs = Math.max(lastOffsetNs, offsetNs); // responses may arrive in any order
         while (offsetNs >>> shift >= BUCKETS) {
             doubleBuckets();
         }

@@ -3,6 +3,7 @@ package io.fizeau.bench.fork.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.bench.protocol.PeerMonitor;
@@ -79,6 +80,25 @@ class SingleFaultTest {
             assertThat(channel.requestProgress())
                     .extracting(ServerProgress::corrupt, ServerProgress::reordered)
                     .containsExactly(0L, 1L);
+        }
+    }
+
+    @Test
+    void shouldCountAnOvertakenMessageAmongThoseOfTheServer() {
+        EchoHandler server = new EchoHandler(true, ServiceTime.NONE, true);
+        try (LoadFixture fixture = new LoadFixture(Fault.NONE, server)) {
+            ClientContext context = fixture.clientContext(ThreadingMode.CALLER);
+            ControlChannel channel = new WindowedLoop(context, 1).controlChannel();
+            RequestWriter requests = new RequestWriter(context.settings(), context.runId());
+            requests.begin(1, MessageCheck.SEQUENCE);
+            channel.begin(ServerRole.ECHO, MessageCheck.SEQUENCE, context.runId(), 1, 0);
+            for (long sequence : new long[] {1, 2, 0}) {
+                assertThat(channel.connection().send(requests.write(sequence, 0), 0, requests.requestBytes()))
+                        .isEqualTo(SendStatus.ACCEPTED);
+            }
+            channel.requestProgress();
+
+            assertThat(server.counts()).isEqualTo(new EchoCounts(3, 3L * LoadFixture.MESSAGE_BYTES, 0));
         }
     }
 

@@ -36,6 +36,18 @@ class StandingQueueTest {
     }
 
     @Test
+    void shouldMeasureTheSameQueueIfAnEarlyMessageArrivesLast() {
+        StandingQueue queue = new StandingQueue();
+        for (int sequence = 0; sequence < MESSAGES; sequence++) {
+            queue.record(sequence * MS, (sequence + 50) * MS + sequence * MS / 10);
+        }
+        double inOrder = queue.fractionOfArrived(0);
+        queue.record(100 * MS, 1_150 * MS);
+
+        assertThat(queue.fractionOfArrived(0)).isPositive().isCloseTo(inOrder, within(0.003));
+    }
+
+    @Test
     void shouldFindNoQueueIfEachResponsePrecedesTheNextMessage() {
         StandingQueue queue = new StandingQueue();
         queue.record(0, 50 * MS);
