@@ -223,7 +223,7 @@ class StudiesIT extends DifferentialCases {
         assertBetween(roundTrips, Math.floor(captured), Math.floor(captured));
     }
 
-    private static String keysProperty() {
+    static String keysProperty() {
         return "-Dkeys="
                 + KeyDirectory.openOrCreate(
                                 Transports.installed().resolve("tls-nio").settings())

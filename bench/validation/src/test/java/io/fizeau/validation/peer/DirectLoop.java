@@ -57,6 +57,11 @@ public final class DirectLoop extends Peer {
         warmUpFor(warmUp.dividedBy(2));
     }
 
+    /** Returns the class path of the compiled program. */
+    public String classPath() {
+        return classPath;
+    }
+
     /** Runs a program that is no loop, and returns the number that it prints after a label. */
     public double runOnce(String arguments, String label) throws IOException {
         return java(classPath, properties + " peers." + name + ' ' + arguments).await('^' + label + " (\\d+)")[0];
