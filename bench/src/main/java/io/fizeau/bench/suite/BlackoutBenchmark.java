@@ -3,11 +3,12 @@ package io.fizeau.bench.suite;
 import io.fizeau.bench.fork.fixture.BlackoutRecovery;
 import io.fizeau.bench.fork.fixture.BlackoutScheduler;
 import io.fizeau.bench.fork.fixture.BlackoutTrial;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.jmh.Disturbances;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.SendMode;
 import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.transports.link.Blackout;
@@ -27,16 +28,15 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
 /**
- * Measures how quickly delivery resumes and throughput recovers after a link blackout.
+ * Measures how quickly delivery resumes after a link blackout, and when the backlog is gone.
  *
  * <p>An open loop sends requests. A third of the way into each iteration, the link drops all packets in both directions
- * for {@code blackout}. Deliveries are responses at the client, so both times include a round trip.
- * {@code blackout:first} is the time from the end of the blackout to the first delivery. {@code blackout:recovered} is
- * the time until the delivery rate over a 50 ms window after the blackout reaches 90% of the prior rate (see
- * {@link BlackoutRecovery}). {@code blackout:unrecovered} counts iterations that did not recover before the deadline. The
- * link's round-trip time is a lower bound for recovery.
+ * for {@code blackout}. The iteration continues until the backlog is gone. {@link BlackoutRecovery} defines
+ * {@code blackout:first} and {@code blackout:recovered}. Deliveries are responses at the client, so the link's
+ * round-trip time is a lower bound for both.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 1, time = 2)
@@ -44,16 +44,6 @@ import org.openjdk.jmh.infra.IterationParams;
 public class BlackoutBenchmark extends ClientServerBenchmark {
     private static final int START_TIME_DIVISOR = 3;
     private static final double NS_PER_MS = 1e6;
-
-    /** The minimum load before and after a blackout, however short the iteration is. */
-    private static final Duration MARGIN = Duration.ofMillis(200);
-
-    private static final Option<Duration> BLACKOUT_OPTION = Option.duration(
-            "blackout",
-            Duration.ofMillis(300),
-            Duration.ofMillis(1),
-            Duration.ofSeconds(10),
-            "how long the link drops all packets");
 
     /** The transport's spec string. */
     @Param({"tcp-nio", "aeron-udp"})
@@ -79,9 +69,14 @@ public class BlackoutBenchmark extends ClientServerBenchmark {
     @Param("10s")
     public String deadline;
 
+    /** How much longer an iteration may run until the backlog is gone. */
+    @Param("60s")
+    public String maxExtension;
+
     private BlackoutTrial trial;
     private BlackoutScheduler blackoutScheduler;
     private Duration blackoutTime;
+    private Duration minLeadTime;
     private long minEndNs; // written by beginIteration
 
     /**
@@ -92,12 +87,14 @@ public class BlackoutBenchmark extends ClientServerBenchmark {
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
         final OpenLoopParams openLoopParams = OpenLoopParams.parse(rate, "constant", 1, clientThreads, deadline, 0);
-        blackoutTime = BLACKOUT_OPTION.parse(blackout);
+        blackoutTime = BlackoutSuite.BLACKOUT.parse(blackout);
+        final TrialSettings settings = settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes);
+        minLeadTime = BlackoutSuite.minLeadTime(settings.path());
+        final Duration maxOverrun = minLeadTime.plus(blackoutTime).plus(IterationExtension.limit(maxExtension));
         trial = BlackoutTrial.open(
-                settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes),
+                settings,
                 openLoopParams,
-                OpenLoopParams.maxIterationSeconds(params)
-                        + blackoutTime.plus(MARGIN.multipliedBy(2)).toMillis() / 1e3);
+                OpenLoopParams.maxIterationSeconds(params) + (double) maxOverrun.toMillis() / 1e3);
         final LinkClient link = trial.link().orElse(null);
         if (link == null) {
             trial.close();
@@ -110,31 +107,28 @@ public class BlackoutBenchmark extends ClientServerBenchmark {
     /** Restarts the send schedule and schedules a blackout. */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams params) {
+        trial.setWarmUp(params.getType() == IterationType.WARMUP);
         trial.beginIteration();
-        final Duration delay = Duration.ofMillis(
-                Math.max(MARGIN.toMillis(), params.getTime().convertTo(TimeUnit.MILLISECONDS) / START_TIME_DIVISOR));
-        minEndNs = System.nanoTime() + delay.plus(blackoutTime).plus(MARGIN).toNanos();
+        final Duration delay = Duration.ofMillis(Math.max(
+                minLeadTime.toMillis(), params.getTime().convertTo(TimeUnit.MILLISECONDS) / START_TIME_DIVISOR));
+        minEndNs = System.nanoTime() + delay.plus(blackoutTime).toNanos();
         blackoutScheduler.schedule(delay);
     }
 
-    /** Waits for in-flight messages and computes the recovery times. */
+    /** Continues the load until the backlog is gone, waits for in-flight messages, and computes the recovery times. */
     @TearDown(Level.Iteration)
     public void endIteration() {
         trial.extend(Duration.ofNanos(minEndNs - System.nanoTime()));
-        final long[] responseTimestampsNs = trial.finish();
-        final Blackout blackoutInterval = blackoutScheduler.await();
-        Disturbances.add(DisturbanceKind.FAULT, blackoutInterval.startNs(), blackoutInterval.endNs());
-        final BlackoutRecovery recovery = BlackoutRecovery.of(responseTimestampsNs, blackoutInterval);
+        final Blackout interval = blackoutScheduler.await();
+        trial.extend(Duration.ofNanos(interval.endNs() - System.nanoTime()));
+        final BlackoutRecovery recovery = trial.finish(interval, maxExtension);
+        Disturbances.add(DisturbanceKind.FAULT, interval.startNs(), interval.endNs());
         trial.publish(metrics -> metrics.with(List.of(
                 SecondaryMetric.mean(
-                        "blackout:duration",
-                        (double) (blackoutInterval.endNs() - blackoutInterval.startNs()) / NS_PER_MS,
-                        "ms"),
-                SecondaryMetric.mean(TransportSuites.FIRST_DELIVERY, toMillis(recovery.firstDeliveryNs())),
-                SecondaryMetric.mean(TransportSuites.RECOVERY_TIME, toMillis(recovery.recoveryNs())),
-                SecondaryMetric.mean("blackout:priorRate", recovery.baselinePerSecond(), "1/s"),
-                SecondaryMetric.count(
-                        "blackout:unrecovered", recovery.recoveryNs().isEmpty() ? 1 : 0))));
+                        "blackout:duration", (double) (interval.endNs() - interval.startNs()) / NS_PER_MS, "ms"),
+                SecondaryMetric.mean(BlackoutSuite.FIRST_DELIVERY, toMillis(recovery.firstDeliveryNs())),
+                SecondaryMetric.mean(BlackoutSuite.RECOVERY_TIME, toMillis(recovery.recoveryNs())),
+                SecondaryMetric.mean("blackout:normalAge", toMillis(recovery.normalAgeNs()), "ms"))));
     }
 
     /** Verifies the full payload again, then closes client and server. */

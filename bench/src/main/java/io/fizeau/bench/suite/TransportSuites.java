@@ -6,7 +6,6 @@ import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.LoadModel;
-import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -18,12 +17,6 @@ import java.util.Optional;
 
 /** The suites that measure the latency, throughput, loss recovery and security overhead of transports. */
 public final class TransportSuites implements SuiteProvider {
-
-    /** The time from the end of a blackout to the first delivery. */
-    static final Metric FIRST_DELIVERY = Metric.lowerIsBetter("blackout:first", "first delivery", "ms");
-
-    /** The time from the end of a blackout until the delivery rate reaches 90% of the rate before the blackout. */
-    static final Metric RECOVERY_TIME = Metric.lowerIsBetter("blackout:recovered", "recovery time", "ms");
 
     private static final SuiteColumn BATCH = SuiteColumn.of("batch", Metrics.BATCH_SIZE);
     private static final SuiteColumn RETRANSMISSIONS = SuiteColumn.of("retransmits", Metrics.RETRANSMISSIONS);
@@ -117,20 +110,6 @@ public final class TransportSuites implements SuiteProvider {
                 }
             };
 
-    private static final Suite BLACKOUT =
-            new Suite(SuiteDescriptor.builder("blackout", "BlackoutBenchmark", "Blackout")
-                    .scenario("blackout")
-                    .primary(RECOVERY_TIME, FIRST_DELIVERY)
-                    .table(
-                            "Blackout: times are measured from the end of the blackout; recovery: until 90 % of the earlier rate.",
-                            RETRANSMISSIONS)
-                    .build()) {
-                @Override
-                public LinkUse linkUse() {
-                    return LinkUse.CONTROLLED;
-                }
-            };
-
     private static final Suite SECURE_ROUND_TRIP =
             new SlicedSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.closed", "Security, round trip")
                     .messageLatency()
@@ -159,7 +138,7 @@ public final class TransportSuites implements SuiteProvider {
                 "security", "latency and throughput with TLS or checksums",
                 "recovery", "time to recover one lost packet",
                 "competing", "goodput that is left for a TCP flow on the same bottleneck",
-                "blackout", "time until delivery resumes after an outage");
+                "blackout", "time until the backlog of an outage has arrived");
     }
 
     @Override
@@ -170,7 +149,7 @@ public final class TransportSuites implements SuiteProvider {
                 ONE_WAY,
                 RECOVERY,
                 new CompetingSuite(),
-                BLACKOUT,
+                new BlackoutSuite(),
                 SECURE_ROUND_TRIP,
                 SECURE_ONE_WAY);
     }

@@ -130,26 +130,11 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     @Tag("alone")
     @Test
     void shouldMeasureRecoveryTimeAfterBlackout() throws Exception {
-        // After a thread was preempted, its backlog is delivered in a burst, which distorts the rate before the
-        // blackout. Retry such runs.
-        double priorRate = 0;
-        for (int i = 0; i < 3 && (priorRate < 500 || priorRate > 1100); i++) {
-            rows.clear();
-            run(
-                    "BlackoutBenchmark.streamed",
-                    3_000,
-                    "transport=aeron-udp",
-                    "impair=delay=1ms",
-                    "blackout=200ms",
-                    "rate=1k");
-            priorRate = rows.get("blackout:priorRate");
-        }
+        run("BlackoutBenchmark.streamed", 1_000, "transport=aeron-udp", "impair=delay=1ms", "blackout=200ms");
 
         assertThat(rows.get("blackout:duration")).isBetween(199.0, 260.0);
-        assertThat(priorRate).isBetween(500.0, 1100.0);
-        assertThat(rows.get("blackout:unrecovered")).isZero();
-        assertThat(rows.get("blackout:unlogged")).isZero();
-        assertThat(rows.get("blackout:first")).isBetween(0.0, 5_000.0);
+        assertThat(rows.get("blackout:normalAge")).isGreaterThan(2.0);
+        assertThat(rows.get("blackout:first")).isGreaterThan(2.0);
         assertThat(rows.get("blackout:recovered")).isGreaterThanOrEqualTo(rows.get("blackout:first"));
     }
 

@@ -107,8 +107,9 @@ final class ValidityRules {
             if (first.violates()) {
                 findings.add(0, Finding.invalid(kind, first.label(), "{text}", first.text()));
             } else {
-                final boolean isInvalid = first.impact() == ForkImpact.DISTORTION
-                        && reports.size() > Finding.MAX_AFFECTED_FRACTION * forkCount;
+                final boolean isInvalid = first.impact() == ForkImpact.CENSORED
+                        || (first.impact() == ForkImpact.DISTORTION
+                                && reports.size() > Finding.MAX_AFFECTED_FRACTION * forkCount);
                 findings.add(Finding.of(
                         kind,
                         isInvalid,

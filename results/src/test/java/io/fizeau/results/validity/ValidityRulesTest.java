@@ -227,7 +227,7 @@ class ValidityRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"WARNING, 4, true", "DISTORTION, 1, true", "DISTORTION, 2, false"})
+    @CsvSource({"WARNING, 4, true", "DISTORTION, 1, true", "DISTORTION, 2, false", "CENSORED, 1, false"})
     void shouldWeighAReportedFindingByItsImpactAndItsForks(ForkImpact impact, int affectedCount, boolean isValid) {
         for (int round = 0; round < 4; round++) {
             builder.closed(round, "tcp-nio", 8000);

@@ -1,7 +1,6 @@
 package io.fizeau.bench.fork.load;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -30,11 +29,6 @@ public final class DeliveryLog {
     /** Returns the number of deliveries that did not fit. */
     public long overflowCount() {
         return overflowCount;
-    }
-
-    /** Returns a copy of the timestamps in ascending order. */
-    public long[] timesNs() {
-        return Arrays.copyOf(timesNs, size.get());
     }
 
     /** Returns the number of deliveries in the log. */

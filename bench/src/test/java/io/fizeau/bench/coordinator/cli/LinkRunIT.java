@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests runs over an impaired link in their own network namespace. */
 @Tag("ci")
@@ -25,6 +27,29 @@ class LinkRunIT {
     @BeforeEach
     void requireTheLink() {
         assumeTun();
+    }
+
+    /** The iteration ends with the blackout, and no backlog is gone within one RTT. */
+    @ParameterizedTest
+    @CsvSource({"0s, false", "60s, true"})
+    void shouldObserveABlackoutUntilItsBacklogIsGoneOrInvalidateTheRow(String limit, boolean isValid) throws Exception {
+        String command =
+                "run --rounds 1 --suites blackout --transports tcp-nio --impair delay=20ms -- -wi 0 -i 1 -r 100ms -p maxExtension="
+                        + limit;
+        try (FizeauProcess fizeau = FizeauProcess.start(home, command.split(" ", -1))) {
+            fizeau.exitStatus();
+
+            assertThat(manifest().at("/forks/0/status").asText()).isEqualTo("OK");
+            assertThat(manifest()
+                            .at("/forks/0/findings")
+                            .findValuesAsText("impact")
+                            .contains("CENSORED"))
+                    .as(fizeau.out())
+                    .isNotEqualTo(isValid);
+            assertThat(fizeau.out().contains("the backlog was not gone"))
+                    .as(fizeau.out())
+                    .isNotEqualTo(isValid);
+        }
     }
 
     @Test

@@ -71,13 +71,15 @@ class OpenLoopTest {
             loop.logDeliveriesInto(deliveryLog);
             final long startNs = System.nanoTime();
             final OpenLoopCounts counts = run(loop).counts();
-            final long[] times = deliveryLog.timesNs();
+            final long[] times = deliveryLog.messages(0).stream()
+                    .mapToLong(MessageTimes::arrivalNs)
+                    .toArray();
             assertThat(times).hasSize(MESSAGES / 2).isSorted();
             assertThat(times[0]).isGreaterThanOrEqualTo(startNs);
             assertThat(times[times.length - 1]).isLessThanOrEqualTo(System.nanoTime());
-            assertThat(deliveryLog.overflowCount()).isEqualTo(counts.accepted() - deliveryLog.timesNs().length);
+            assertThat(deliveryLog.overflowCount()).isEqualTo(counts.accepted() - times.length);
             deliveryLog.clear();
-            assertThat(deliveryLog.timesNs()).isEmpty();
+            assertThat(deliveryLog.messages(0)).isEmpty();
             assertThat(deliveryLog.overflowCount()).isZero();
         }
     }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param payloadBytes the TCP or UDP payload.
  * @param ackRttMs the time since the TCP segment that this packet acknowledges; NaN if it acknowledges none.
  * @param flow identifies the TCP connection, or the pair of UDP ports.
+ * @param udpPayload the captured bytes of a UDP payload in hexadecimal; empty for TCP.
  */
 record CapturedPacket(
         double timeMs,
@@ -28,7 +29,8 @@ record CapturedPacket(
         int payloadBytes,
         boolean isNak,
         double ackRttMs,
-        String flow) {
+        String flow,
+        String udpPayload) {
     private static final List<String> FIELDS = List.of(
             "frame.time_relative",
             "frame.comment",
@@ -83,7 +85,8 @@ record CapturedPacket(
                 bytes,
                 !fields[9].isEmpty(),
                 fields[10].isEmpty() ? Double.NaN : 1e3 * Double.parseDouble(fields[10]),
-                isTcp ? fields[4] : fields[11]);
+                isTcp ? fields[4] : fields[11],
+                fields[8]);
     }
 
     boolean isData() {
