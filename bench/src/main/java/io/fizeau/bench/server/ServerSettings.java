@@ -10,6 +10,7 @@ import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.SendMode;
 import java.util.List;
@@ -111,6 +112,13 @@ public record ServerSettings(
         return sendMode == SendMode.BATCHED && transport.effectiveSettings().hasDriverThreads()
                 ? IdleMode.YIELD
                 : IdleMode.SPIN;
+    }
+
+    /** Returns the idle mode that the spec sets for a side on which the harness's thread polls; empty if the harness chooses. */
+    public static Optional<IdleMode> requestedIdleMode(final ConfiguredTransport transport, final WaitModel waitModel) {
+        return waitModel.callerPolls() && transport.settings().isExplicit(CommonOptions.IDLE)
+                ? Optional.of(transport.settings().get(CommonOptions.IDLE))
+                : Optional.empty();
     }
 
     /**

@@ -123,7 +123,8 @@ public final class ServerThread implements BenchmarkServer {
         this.waitModel = WaitModel.ofServer(transport);
         final boolean usesInternalThreads = !waitModel.isCallerDriven();
         this.cpus = settings.cpus(transport);
-        this.idleMode = settings.effectiveIdleMode(waitModel);
+        this.idleMode =
+                ServerSettings.requestedIdleMode(transport, waitModel).orElse(settings.effectiveIdleMode(waitModel));
         final CpuSet servingCpus = CpuSet.of(cpus.cpu(), cpus.allowedCpus());
         this.settings = settings;
         this.errorHandler = errorHandler;

@@ -1,8 +1,11 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.pin.CpuRequest;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.SliceableTrial;
+import io.fizeau.bench.fork.fixture.ThreadLayout;
+import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.CreditBasedStream;
 import io.fizeau.core.error.TransportException;
@@ -182,6 +185,27 @@ public class Suite {
     public void validate(final RowRequest row) {
         OpenLoopParams.check(row.params(), row.registry());
         TrialSettings.check(row.params());
+    }
+
+    /**
+     * Returns the CPUs and wait strategies that the forks of a valid row will use; empty if the benchmark places its
+     * threads by itself.
+     *
+     * @implSpec the default covers a {@link ClientServerBenchmark}, with an open loop if it has the parameter {@code rate}.
+     *     Override it if the benchmark adds other options to the spec, or runs another number of threads.
+     */
+    public Optional<ThreadLayout> threadLayout(final RowRequest row, final TrialHost host) {
+        final Map<String, String> params = row.params();
+        final String spec = params.get(SuiteDescriptor.TRANSPORT);
+        if (spec == null || topology() != Topology.CLIENT_SERVER || !params.containsKey(CpuRequest.CLIENT)) {
+            return Optional.empty();
+        }
+        if (!params.containsKey("rate")) {
+            return Optional.of(ThreadLayout.ofRow(params, spec, row.registry(), host));
+        }
+        final OpenLoopParams load = OpenLoopParams.of(params);
+        return Optional.of(ThreadLayout.ofRow(params, load.specFor(spec, row.registry()), row.registry(), host)
+                .withOpenLoop(load));
     }
 
     /** Returns the {@link #unmetRequirement} of a suite that a lost message would stall. */

@@ -16,9 +16,12 @@ public final class CommonOptions {
     public static final Option<SendMode> SENDS = Option.choice(
             "sends", SendMode.class, SendMode.EACH, "send each message immediately, or batch messages until a flush");
 
-    /** The idle strategy of internal threads. */
+    /** The idle strategy of internal threads. If it is explicit, it also applies to a harness's thread that polls the transport. */
     public static final Option<IdleMode> IDLE = Option.choice(
-            "idle", IdleMode.class, IdleMode.BACKOFF, "idle strategy of the transport's internal threads");
+            "idle",
+            IdleMode.class,
+            IdleMode.BACKOFF,
+            "idle strategy of the transport's internal threads; if set explicitly, also of the harness's polling threads");
 
     /**
      * The batch size. Datagram transports apply it only if it is set explicitly: see

@@ -15,6 +15,9 @@ public record ForkFinding(String kind, ForkImpact impact, String label, String t
     /** The kind of the finding that a fork failed because its backlog took too long to drain. */
     public static final String SATURATED = "SATURATED";
 
+    /** The kind for a fork whose polling threads waited differently than on a host with enough CPUs. */
+    public static final String WAIT_CHANGED = "WAIT_CHANGED";
+
     /** The kind for a fork in which a server that is not Fizeau's failed requests. */
     public static final String FAILED_REQUESTS = "FAILED_REQUESTS";
 

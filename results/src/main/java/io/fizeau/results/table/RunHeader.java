@@ -7,11 +7,14 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.ForkSide;
 import io.fizeau.results.run.HostDescription;
 import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestHost;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RoundCounts;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -23,7 +26,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,7 +69,19 @@ final class RunHeader {
                         ", ",
                         Document.joinNonEmpty(" ", "Fizeau", valueOrEmpty(manifest.build(), "version"), cpus),
                         jvm.isEmpty() || JvmSummary.variantsDiffer(run) ? jdks() : jvm,
-                        manifest.isJarRun() ? "" : manifest.topology().toLowerCase(Locale.ROOT));
+                        manifest.isJarRun() ? "" : topology().toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns what the forks' messages crossed: the hosts' own network, an emulated link, or both in turn. */
+    String topology() {
+        final String topology = run.rows().stream()
+                .flatMap(row -> row.forks().stream())
+                .map(fork -> !fork.note(Notes.LINK).isEmpty())
+                .distinct()
+                .sorted()
+                .map(isEmulated -> isEmulated ? "EMULATED LINK" : manifest.topology())
+                .collect(Collectors.joining(" and "));
+        return topology.isEmpty() ? manifest.topology() : topology;
     }
 
     private static String roundCounts(final RoundCounts rounds) {
@@ -84,7 +101,7 @@ final class RunHeader {
                 + label + ": "
                 + Document.joinNonEmpty(
                         ", ",
-                        manifest.topology().isEmpty() ? "topology unknown" : manifest.topology(),
+                        topology().isEmpty() ? "topology unknown" : topology(),
                         manifest.preset().isEmpty() ? "" : "preset " + manifest.preset(),
                         manifest.complete() ? "complete, " + measuredRounds() : "");
     }
@@ -121,6 +138,8 @@ final class RunHeader {
                         new LabeledText("machine", machine()),
                         new LabeledText("network", network()),
                         new LabeledText("path", path()),
+                        new LabeledText("link", manifest.impairment().equals("none") ? "" : manifest.impairment()),
+                        new LabeledText("threads", threads()),
                         new LabeledText("stalls", stalls()))
                 .filter(line -> !line.text().isEmpty())
                 .toList();
@@ -190,6 +209,38 @@ final class RunHeader {
         return manifest.networkPath()
                 .map(path -> path.description() + (path.probed() ? " (probed)" : " (from --path)"))
                 .orElse("");
+    }
+
+    /** Returns each CPU affinity that forks reported, with their wait strategies, and their suites if there are several. */
+    private String threads() {
+        final Map<String, Set<String>> waits = new TreeMap<>();
+        final Map<String, Set<String>> suites = new TreeMap<>();
+        for (final Row row : run.rows()) {
+            for (final ForkResult fork : row.successfulForks()) {
+                if (!WaitColumn.ofFork(fork).isEmpty()) {
+                    waits.computeIfAbsent(affinity(fork), any -> new TreeSet<>())
+                            .add(WaitColumn.ofFork(fork));
+                    suites.computeIfAbsent(affinity(fork), any -> new TreeSet<>())
+                            .add(row.suite()
+                                    .map(SuiteDescriptor::label)
+                                    .orElse(row.key().simpleName()));
+                }
+            }
+        }
+        return waits.entrySet().stream()
+                .map(entry -> entry.getKey() + ", wait " + String.join(" or ", entry.getValue())
+                        + (waits.size() > 1
+                                ? " (" + String.join(", ", suites.getOrDefault(entry.getKey(), Set.of())) + ')'
+                                : ""))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String affinity(final ForkResult fork) {
+        final String pinned = Stream.of(ForkSide.values())
+                .filter(side -> fork.note(Notes.CPU.of(side)).matches("\\d+"))
+                .map(side -> side.label() + " on CPU " + fork.note(Notes.CPU.of(side)))
+                .collect(Collectors.joining(", "));
+        return pinned.isEmpty() ? "not pinned" : pinned;
     }
 
     /** Returns a note if the hosts are not separate machines; otherwise empty. */

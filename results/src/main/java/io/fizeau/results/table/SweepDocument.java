@@ -100,7 +100,7 @@ final class SweepDocument {
         final Manifest manifest = run.manifest();
         final List<String> slo = sweep.slo();
         return (manifest.complete() ? "" : "*** INCOMPLETE: " + manifest.incompleteReason() + " *** ")
-                + manifest.label() + ": " + manifest.topology() + ", latency vs. load, "
+                + manifest.label() + ": " + new RunHeader(run).topology() + ", latency vs. load, "
                 + (slo.isEmpty() ? "no latency limit" : "limit " + String.join(", ", slo));
     }
 

@@ -41,7 +41,8 @@ final class WaitColumn {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String ofFork(final ForkResult fork) {
+    /** Returns the strategy of one fork, in the same form. */
+    static String ofFork(final ForkResult fork) {
         final String client = CLIENT_NOTES.stream()
                 .map(fork::note)
                 .filter(note -> !note.isEmpty())

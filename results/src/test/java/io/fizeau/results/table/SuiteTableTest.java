@@ -71,6 +71,24 @@ class SuiteTableTest {
     }
 
     @Test
+    void shouldStateTheLinksAndTheThreadsThatTheForksReported() {
+        builder.overLink(0, "BlackoutBenchmark.streamed", link("delay=1ms", "host"), Map.of("blackout:recovered", 55.0))
+                .note("clientCpu", "none")
+                .note("clientWaits", "sleep");
+        assertThat(RunResults.read(builder.write()).summaryText())
+                .contains(", emulated link.")
+                .doesNotContain("loopback");
+
+        builder.closed(0, "tcp-nio", 8000)
+                .note("clientCpu", "2")
+                .note("serverCpu", "3")
+                .note("clientWaits", "spin");
+        assertThat(RunResults.read(builder.write()).summaryText()).contains(", loopback and emulated link.");
+        assertThat(text())
+                .contains("client on CPU 2, server on CPU 3, wait spin (roundtrip); not pinned, wait sleep (blackout)");
+    }
+
+    @Test
     void shouldShowTheTimeThatSecurityAddsToEachMessage() {
         builder.customMetrics(
                         0,

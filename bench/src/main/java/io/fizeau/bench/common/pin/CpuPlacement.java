@@ -58,7 +58,8 @@ public record CpuPlacement(
         return choose(clientCpu, serverCpu, allowedCpus, CpuTopology.ofThisHost());
     }
 
-    static CpuPlacement choose(
+    /** Resolves the placement on a host with the given topology. */
+    public static CpuPlacement choose(
             final String clientCpu, final String serverCpu, final CpuSet allowedCpus, final CpuTopology topology) {
         final CpuRequest client = request(CpuRequest.CLIENT, clientCpu, allowedCpus, topology);
         final CpuRequest server = request(CpuRequest.SERVER, serverCpu, allowedCpus, topology);
@@ -162,15 +163,23 @@ public record CpuPlacement(
 
     /** Describes the automatic placement on this host, as part of a sentence. */
     public static String describeDefault() {
+        return choose(AUTO, AUTO, CpuAffinity.allowed()).describeOnThisSystem(CpuTopology.ofThisHost());
+    }
+
+    /** Describes this placement as part of a sentence, or that this operating system cannot apply it. */
+    public String describeOnThisSystem(final CpuTopology topology) {
         return HostPlatform.isLinux()
-                ? choose(AUTO, AUTO, CpuAffinity.allowed()).describe(CpuTopology.ofThisHost())
+                ? describe(topology)
                 : "no thread is pinned and host stalls are not detected, because both need Linux";
     }
 
-    /** Describes a placement that pins both sides or neither. */
     String describe(final CpuTopology topology) {
-        if (client.isEmpty() || server.isEmpty()) {
+        if (client.isEmpty() && server.isEmpty()) {
             return "no thread is pinned";
+        }
+        if (client.isEmpty() || server.isEmpty()) {
+            return "only the " + (client.isPresent() ? "client" : "server") + " is pinned, on "
+                    + topology.locate(client.orElseGet(server::getAsInt)).describe();
         }
         final CpuLocation clientLocation = topology.locate(client.getAsInt());
         final CpuLocation serverLocation = topology.locate(server.getAsInt());

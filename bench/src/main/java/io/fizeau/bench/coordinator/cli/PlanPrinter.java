@@ -23,7 +23,6 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TIME_LIMIT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
-import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.doctor.Diagnostics;
 import io.fizeau.bench.coordinator.doctor.PathDiagnostics;
@@ -119,11 +118,6 @@ final class PlanPrinter implements RunListener {
         printSummary(plan, variants, eta);
         if (plan.rows() instanceof SuitePlan) {
             println(Diagnostics.loadSummary());
-            if (plan.server().hosts().isEmpty()
-                    && plan.servers().noneMatch(ServerLocation::isExternal)
-                    && plan.rows().transports().stream().noneMatch(ConfiguredTransport::isClientOnly)) {
-                println("Default CPU affinity: " + CpuPlacement.describeDefault() + '.');
-            }
         }
         final Terminal terminal = context.settings().terminal();
         return plan.isSweep() ? new SweepProgress(terminal.onStandardError()) : ProgressListeners.create(terminal, eta);
@@ -143,7 +137,14 @@ final class PlanPrinter implements RunListener {
             printRounds(plan, eta);
         }
         printPath(plan);
+        plan.rows()
+                .link()
+                .ifPresent(link -> println("Link emulator: " + link.name()
+                        + (plan.experiment().get(PCAP) ? ", with packet capture" : "")));
         printVariants(plan, variants);
+        if (plan.rows() instanceof SuitePlan rows) {
+            ThreadText.lines(rows).forEach(this::println);
+        }
         LabeledText.byReason("Not measured", plan.rows().skipped().entrySet().stream())
                 .forEach(entry -> println(entry.label() + ": " + entry.text()));
         LabeledText.byReason("Not compared", plan.rows().uncompared().entrySet().stream())
@@ -371,10 +372,6 @@ final class PlanPrinter implements RunListener {
                                 .orElse(experiment.get(SERVER)))
                 + (experiment.ports().isAny() ? "" : "; ports " + experiment.ports())
                 + (manifest.isEmpty() ? "" : " on " + ControlCharacters.escape(RemoteManifest.hostName(manifest))));
-        plan.rows()
-                .link()
-                .ifPresent(link -> println(
-                        "Link emulator: " + link.name() + (experiment.get(PCAP) ? ", with packet capture" : "")));
         for (final PreparedVariant variant : variants) {
             if (!variant.jvmCommand().isEmpty()) {
                 println(Document.joinNonEmpty(" ", "JVM", variant.definition().name()) + ": "

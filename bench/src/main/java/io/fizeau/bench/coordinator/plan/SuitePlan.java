@@ -6,6 +6,7 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.fork.fixture.ThreadSummary;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.run.DeclaredServerOptions;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  *
  * @param rows the rows of the schedule, by variant and transport.
  * @param jmhByRow the JMH options of the forks of each row.
+ * @param threads the CPUs and wait strategies of the rows that have a layout and will run on this host.
  * @param notes a sentence for each setting that applies to less than the user may expect.
  */
 public record SuitePlan(
@@ -41,6 +43,7 @@ public record SuitePlan(
         PlannedWorkload workload,
         SlicePlan slices,
         Map<PlannedRow, JmhArguments> jmhByRow,
+        Map<PlannedRow, ThreadSummary> threads,
         List<String> notes)
         implements RowPlan {
     /** Copies the collections. */
@@ -50,6 +53,7 @@ public record SuitePlan(
         comparableMetrics = Collections.unmodifiableSet(new LinkedHashSet<>(comparableMetrics));
         transports = List.copyOf(transports);
         jmhByRow = Map.copyOf(jmhByRow);
+        threads = Collections.unmodifiableMap(new LinkedHashMap<>(threads));
         notes = List.copyOf(notes);
     }
 
@@ -108,6 +112,7 @@ public record SuitePlan(
                 workload,
                 new SlicePlan(slicings, Map.of(), slices.description()),
                 Map.of(pair.get(0), jmh(row), pair.get(1), jmh(row)),
+                Map.of(),
                 List.of());
     }
 

@@ -20,10 +20,13 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.fork.fixture.ThreadSummary;
+import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.IterationTimes;
+import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
@@ -173,9 +176,27 @@ public final class SuitePlanner implements RowCatalog {
                 workload,
                 slices,
                 jmhByRow,
+                request.isRemote() || request.usesHosts() ? Map.of() : threads(rows, registry),
                 Stream.of(links.notes(), validation.partialOptionWarnings(), settlingNotes(rows, jmh))
                         .flatMap(List::stream)
                         .toList());
+    }
+
+    /** Asks the suites for the layout that their forks will use. The client of a fixed request is not under test. */
+    private static Map<PlannedRow, ThreadSummary> threads(
+            final List<PlannedRow> rows, final Function<PlannedRow, Transports> registry) {
+        final LinkRequirements links = new LinkRequirements(rows, false);
+        final Map<PlannedRow, ThreadSummary> threads = new LinkedHashMap<>();
+        for (final PlannedRow row : rows) {
+            if (!WorkloadLabel.isRequest(row.params())) {
+                Suites.forPlanning(row.benchmark())
+                        .threadLayout(
+                                new RowRequest(row.params(), registry.apply(row), false, false),
+                                TrialHost.ofThisThread(links.usesLink(row), false))
+                        .ifPresent(layout -> threads.put(row, layout.summary()));
+            }
+        }
+        return threads;
     }
 
     /** States the longest time that a row needs for its steady state, and whether rows lack theirs. */

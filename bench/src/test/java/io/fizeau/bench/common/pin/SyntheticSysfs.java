@@ -10,10 +10,11 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /** Writes the sysfs files that describe a CPU topology. */
-final class SyntheticSysfs {
+/** The CPUs of a host that does not exist, and that has no CPU quota. */
+public final class SyntheticSysfs {
     private final Path root;
 
-    SyntheticSysfs(Path root) {
+    public SyntheticSysfs(Path root) {
         this.root = root;
     }
 
@@ -52,7 +53,7 @@ final class SyntheticSysfs {
         }
     }
 
-    CpuTopology topology() {
+    public CpuTopology topology() {
         return new CpuTopology(new HostFiles(root));
     }
 

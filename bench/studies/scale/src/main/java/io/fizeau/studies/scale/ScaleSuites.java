@@ -1,6 +1,8 @@
 package io.fizeau.studies.scale;
 
 import com.google.auto.service.AutoService;
+import io.fizeau.bench.fork.fixture.ThreadLayout;
+import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
@@ -110,6 +112,11 @@ public final class ScaleSuites implements SuiteProvider {
         @Override
         public Duration primingTime(final ConfiguredTransport transport) {
             return descriptor().equals(ECHOING) ? Duration.ZERO : ConnectionSetupTrial.primingTime(transport);
+        }
+
+        @Override
+        public Optional<ThreadLayout> threadLayout(final RowRequest row, final TrialHost host) {
+            return Optional.of(MultiConnectionParams.threadLayout(row, host));
         }
 
         @Override

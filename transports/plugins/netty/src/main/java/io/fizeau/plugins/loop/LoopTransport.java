@@ -113,9 +113,11 @@ public abstract class LoopTransport implements Transport {
 
     @Override
     public final EffectiveSettings effectiveSettings(final Settings settings) {
-        if (settings.isExplicit(CommonOptions.IDLE)) {
+        if (settings.isExplicit(CommonOptions.IDLE)
+                && (isInternal(settings)
+                        || (settings.isExplicit(WAIT) && settings.get(WAIT) == LoopWaitStrategy.SELECT))) {
             throw TransportException.badRequest(
-                    name() + " does not support the option idle: use wait=spin or wait=select");
+                    name() + " does not support the option idle if its event loop blocks: use wait=spin");
         }
         final Settings resolved = resolve(settings)
                 .withDefault(IO, IoType.EPOLL.availability().isAvailable() ? IoType.EPOLL : IoType.NIO)

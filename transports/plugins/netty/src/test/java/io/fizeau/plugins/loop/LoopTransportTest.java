@@ -78,7 +78,8 @@ class LoopTransportTest {
 
     @ParameterizedTest
     @CsvSource({
-        "netty?idle=spin, does not support the option idle",
+        "netty?idle=spin&wait=select, does not support the option idle",
+        "netty?idle=spin&threading=internal, does not support the option idle",
         "netty?wait=spin&threading=internal, threading=internal is not supported on the client side"
     })
     void shouldRejectAnOptionThatWouldHaveNoEffect(String spec, String reason) {

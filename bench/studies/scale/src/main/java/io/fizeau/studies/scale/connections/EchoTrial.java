@@ -2,7 +2,6 @@ package io.fizeau.studies.scale.connections;
 
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.latency.LatencyDistribution;
-import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.Trial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
@@ -65,9 +64,7 @@ public final class EchoTrial extends Trial {
     public static EchoTrial open(final TrialSettings settings, final int connections, final int threadCount) {
         MultiConnectionParams.check(connections, threadCount, settings.server());
         return open(
-                threadCount > 1 && settings.clientCpu().equals(CpuPlacement.AUTO)
-                        ? settings.withClientCpu(CpuPlacement.NONE)
-                        : settings,
+                settings.withClientCpu(MultiConnectionParams.clientCpu(settings.clientCpu(), threadCount)),
                 fixture -> new EchoTrial(fixture, connections, threadCount));
     }
 

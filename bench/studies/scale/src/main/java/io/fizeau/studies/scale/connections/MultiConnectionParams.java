@@ -1,10 +1,17 @@
 package io.fizeau.studies.scale.connections;
 
 import io.fizeau.bench.common.host.OpenFiles;
+import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.pin.CpuRequest;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.ThreadLayout;
+import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.suite.SuiteDescriptor;
+import java.util.HashMap;
 import java.util.Map;
 
 /** The parameter names and limits of the multi-connection benchmarks. */
@@ -33,8 +40,28 @@ public final class MultiConnectionParams {
      * polling thread per connection, supports internal threads, and the spec does not set the threading mode.
      */
     public static String specFor(final String spec) {
+        return specFor(spec, Transports.installed());
+    }
+
+    private static String specFor(final String spec, final Transports registry) {
         return OpenLoopParams.withInternalThreads(
-                spec, Transports.installed(), guarantees -> guarantees.ioModel().isThreadPerConnection());
+                spec, registry, guarantees -> guarantees.ioModel().isThreadPerConnection());
+    }
+
+    /** Returns the client's {@link CpuRequest}. Several threads are not pinned by default. */
+    static String clientCpu(final String request, final int threadCount) {
+        return threadCount > 1 && request.equals(CpuPlacement.AUTO) ? CpuPlacement.NONE : request;
+    }
+
+    /** Returns the CPUs and wait strategies of a valid row of {@link ConnectionBenchmark}. */
+    public static ThreadLayout threadLayout(final RowRequest row, final TrialHost host) {
+        final Map<String, String> params = new HashMap<>(row.params());
+        final int threadCount = (int) parseWithin(params, CLIENT_THREADS, MAX_THREADS);
+        params.computeIfPresent(CpuRequest.CLIENT, (name, request) -> clientCpu(request, threadCount));
+        final String spec = params.getOrDefault(SuiteDescriptor.TRANSPORT, "");
+        final boolean isConcurrent = params.containsKey(CONNECTIONS) || params.containsKey(IN_FLIGHT);
+        return ThreadLayout.ofRow(params, isConcurrent ? specFor(spec, row.registry()) : spec, row.registry(), host)
+                .withClientThreads(threadCount);
     }
 
     /**

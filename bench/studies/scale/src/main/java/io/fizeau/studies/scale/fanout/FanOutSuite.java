@@ -3,6 +3,8 @@ package io.fizeau.studies.scale.fanout;
 import io.fizeau.bench.engine.HostMemory;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.ThreadLayout;
+import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.fork.load.ArrivalPattern;
 import io.fizeau.bench.fork.recovery.LossPattern;
@@ -171,6 +173,14 @@ public final class FanOutSuite extends Suite {
                         .multipliedBy(ROUND_TRIPS_PER_LOSS)
                         .plus(TIME_PER_LOSS)
                         .multipliedBy(LossMeter.PLANTED_LOSSES);
+    }
+
+    @Override
+    public Optional<ThreadLayout> threadLayout(final RowRequest row, final TrialHost host) {
+        final FanOutParams params = FanOutParams.of(row.params());
+        final String spec = params.specFor(row.params().getOrDefault(SuiteDescriptor.TRANSPORT, ""), row.registry());
+        return Optional.of(
+                ThreadLayout.ofRow(row.params(), spec, row.registry(), host).withOpenLoop(params.publisher()));
     }
 
     @Override
