@@ -21,9 +21,12 @@ import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.fork.fixture.ThreadSummary;
+import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.ResponseTracker;
 import io.fizeau.bench.suite.BenchmarkCatalog;
+import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
@@ -173,77 +176,27 @@ public final class SuitePlanner implements RowCatalog {
                 workload,
                 slices,
                 jmhByRow,
-                Stream.of(
-                                links.notes(),
-                                validation.partialOptionWarnings(),
-                                settlingNotes(rows, jmh),
-                                pathTimeNotes(rows, request.path(), jmh),
-                                orderNotes(rows, registry))
+                request.isRemote() || request.usesHosts() ? Map.of() : threads(rows, registry),
+ Stream.of(links.notes(), validation.partialOptionWarnings(), new RowNotes(rows, request.path(), jmh, registry).all())
                         .flatMap(List::stream)
                         .toList());
     }
 
-    /** Names the transports that a suite switches to their ordered mode. */
-    private static List<String> orderNotes(
+    /** Asks the suites for the layout that their forks will use. The client of a fixed request is not under test. */
+    private static Map<PlannedRow, ThreadSummary> threads(
             final List<PlannedRow> rows, final Function<PlannedRow, Transports> registry) {
-        final Map<String, Set<String>> specsBySuite = new LinkedHashMap<>();
+        final LinkRequirements links = new LinkRequirements(rows, false);
+        final Map<PlannedRow, ThreadSummary> threads = new LinkedHashMap<>();
         for (final PlannedRow row : rows) {
-            final Suite suite = Suites.forPlanning(row.benchmark());
-            if (suite.needsOrder()
-                    && SlicePlan.transport(row, registry)
-                            .flatMap(ConfiguredTransport::inOrderedMode)
-                            .isPresent()) {
-                specsBySuite
-                        .computeIfAbsent(suite.label(), any -> new LinkedHashSet<>())
-                        .add(TransportRows.transport(row));
+            if (!WorkloadLabel.isRequest(row.params())) {
+                Suites.forPlanning(row.benchmark())
+                        .threadLayout(
+                                new RowRequest(row.params(), registry.apply(row), false, false),
+                                TrialHost.ofThisThread(links.usesLink(row), false))
+                        .ifPresent(layout -> threads.put(row, layout.summary()));
             }
         }
-        return specsBySuite.entrySet().stream()
-                .map(entry -> entry.getKey() + " needs in-order delivery, so it sets ordered=true for "
-                        + String.join(", ", entry.getValue()) + '.')
-                .toList();
-    }
-
-    /** States the longest time that a row needs for its steady state, and whether rows lack theirs. */
-    private static List<String> settlingNotes(
-            final List<PlannedRow> rows, final Function<PlannedRow, JmhArguments> jmh) {
-        long neededSeconds = 0;
-        int shortCount = 0;
-        for (final PlannedRow row : rows) {
-            final Duration time = Suites.forPlanning(row.benchmark()).settlingTime(row.params());
-            final JmhArguments arguments = jmh.apply(row);
-            neededSeconds =
-                    Math.max(neededSeconds, time.toSeconds() * arguments.measurementIterations() * row.rounds());
-            shortCount += arguments.measurementTime().convertTo(TimeUnit.MILLISECONDS) < time.toMillis() ? 1 : 0;
-        }
-        if (shortCount > 0) {
-            return List.of(shortCount + " of " + NumberFormats.pluralize(rows.size(), "row")
-                    + " will get no verdict: the steady state needs --duration " + neededSeconds + "s.");
-        }
-        return neededSeconds == 0
-                ? List.of()
-                : List.of("the steady state of the queues needs up to " + neededSeconds
-                        + " s per row, which the plan includes.");
-    }
-
-    /** States what the rows need whose times the user has set too short for their path. */
-    private static List<String> pathTimeNotes(
-            final List<PlannedRow> rows, final NetworkPath path, final Function<PlannedRow, JmhArguments> jmh) {
-        final List<IterationTimes> unmet = new ArrayList<>();
-        for (final PlannedRow row : rows) {
-            final Suite suite = Suites.forPlanning(row.benchmark());
-            final IterationTimes needed = suite.minPathTimes(path.ofRow(row.params()), row.params());
-            if (!jmh.apply(row).fixedTimes(suite).covers(needed)) {
-                unmet.add(needed);
-            }
-        }
-        return unmet.stream()
-                .reduce(IterationTimes::atLeast)
-                .map(needed -> unmet.size() + " of " + NumberFormats.pluralize(rows.size(), "row")
-                        + " may get no verdict: congestion control needs JMH's " + needed.options()
-                        + " on this path, or the default times.")
-                .stream()
-                .toList();
+        return threads;
     }
 
     /**

@@ -1,0 +1,127 @@
+package io.fizeau.bench.coordinator.plan;
+
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.DURATION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TAIL_DURATION;
+import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
+import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.experiment.SuiteSettings;
+import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.fork.fixture.IterationExtension;
+import io.fizeau.bench.fork.fixture.IterationTimes;
+import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.fork.fixture.ThreadSummary;
+import io.fizeau.bench.fork.fixture.TrialHost;
+import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.fork.load.ResponseTracker;
+import io.fizeau.bench.suite.BenchmarkCatalog;
+import io.fizeau.bench.suite.RowRequest;
+import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.core.registry.Transports;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.transports.link.LinkKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The notes of a plan that follow from what the suites need. Immutable.
+ *
+ * @param path the path of the rows without an emulated link.
+ * @param registry returns the transports of a row's variant.
+ */
+record RowNotes(List<PlannedRow> rows, NetworkPath path, Function<PlannedRow, JmhArguments> jmh, Function<PlannedRow, Transports> registry) {
+
+/** Returns one sentence for each note. */
+List<String> all() {
+return Stream.of(settlingNotes(), pathTimeNotes(), orderNotes()).flatMap(List::stream).toList();
+}
+
+    /** Names the transports that a suite switches to their ordered mode. */
+    private List<String> orderNotes() {
+        final Map<String, Set<String>> specsBySuite = new LinkedHashMap<>();
+        for (final PlannedRow row : rows) {
+            final Suite suite = Suites.forPlanning(row.benchmark());
+            if (suite.needsOrder()
+                    && SlicePlan.transport(row, registry)
+                            .flatMap(ConfiguredTransport::inOrderedMode)
+                            .isPresent()) {
+                specsBySuite
+                        .computeIfAbsent(suite.label(), any -> new LinkedHashSet<>())
+                        .add(TransportRows.transport(row));
+            }
+        }
+        return specsBySuite.entrySet().stream()
+                .map(entry -> entry.getKey() + " needs in-order delivery, so it sets ordered=true for "
+                        + String.join(", ", entry.getValue()) + '.')
+                .toList();
+    }
+
+    /** States the longest time that a row needs for its steady state, and whether rows lack theirs. */
+    private List<String> settlingNotes() {
+        long neededSeconds = 0;
+        int shortCount = 0;
+        for (final PlannedRow row : rows) {
+            final Duration time = Suites.forPlanning(row.benchmark()).settlingTime(row.params());
+            final JmhArguments arguments = jmh.apply(row);
+            neededSeconds =
+                    Math.max(neededSeconds, time.toSeconds() * arguments.measurementIterations() * row.rounds());
+            shortCount += arguments.measurementTime().convertTo(TimeUnit.MILLISECONDS) < time.toMillis() ? 1 : 0;
+        }
+        if (shortCount > 0) {
+            return List.of(shortCount + " of " + NumberFormats.pluralize(rows.size(), "row")
+                    + " will get no verdict: the steady state needs --duration " + neededSeconds + "s.");
+        }
+        return neededSeconds == 0
+                ? List.of()
+                : List.of("the steady state of the queues needs up to " + neededSeconds
+                        + " s per row, which the plan includes.");
+    }
+
+    /** States what the rows need whose times the user has set too short for their path. */
+    private List<String> pathTimeNotes() {
+        final List<IterationTimes> unmet = new ArrayList<>();
+        for (final PlannedRow row : rows) {
+            final Suite suite = Suites.forPlanning(row.benchmark());
+            final IterationTimes needed = suite.minPathTimes(path.ofRow(row.params()), row.params());
+            if (!jmh.apply(row).fixedTimes(suite).covers(needed)) {
+                unmet.add(needed);
+            }
+        }
+        return unmet.stream()
+                .reduce(IterationTimes::atLeast)
+                .map(needed -> unmet.size() + " of " + NumberFormats.pluralize(rows.size(), "row")
+                        + " may get no verdict: congestion control needs JMH's " + needed.options()
+                        + " on this path, or the default times.")
+                .stream()
+                .toList();
+    }
+
+}
