@@ -1,51 +1,20 @@
 package io.fizeau.bench.coordinator.plan;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.DURATION;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TAIL_DURATION;
-import io.fizeau.bench.coordinator.experiment.Experiment;
-import io.fizeau.bench.coordinator.experiment.ExperimentException;
-import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
-import io.fizeau.bench.coordinator.experiment.Params;
-import io.fizeau.bench.coordinator.experiment.PlannedVariant;
-import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
-import io.fizeau.bench.engine.Schedule;
-import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
-import io.fizeau.bench.fork.fixture.ThreadSummary;
-import io.fizeau.bench.fork.fixture.TrialHost;
-import io.fizeau.bench.fork.load.Arrivals;
-import io.fizeau.bench.fork.load.ResponseTracker;
-import io.fizeau.bench.suite.BenchmarkCatalog;
-import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
-import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.run.WorkloadLabel;
-import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -57,12 +26,18 @@ import java.util.stream.Stream;
  * @param path the path of the rows without an emulated link.
  * @param registry returns the transports of a row's variant.
  */
-record RowNotes(List<PlannedRow> rows, NetworkPath path, Function<PlannedRow, JmhArguments> jmh, Function<PlannedRow, Transports> registry) {
+record RowNotes(
+        List<PlannedRow> rows,
+        NetworkPath path,
+        Function<PlannedRow, JmhArguments> jmh,
+        Function<PlannedRow, Transports> registry) {
 
-/** Returns one sentence for each note. */
-List<String> all() {
-return Stream.of(settlingNotes(), pathTimeNotes(), orderNotes()).flatMap(List::stream).toList();
-}
+    /** Returns one sentence for each note. */
+    List<String> all() {
+        return Stream.of(settlingNotes(), pathTimeNotes(), orderNotes())
+                .flatMap(List::stream)
+                .toList();
+    }
 
     /** Names the transports that a suite switches to their ordered mode. */
     private List<String> orderNotes() {
@@ -123,5 +98,4 @@ return Stream.of(settlingNotes(), pathTimeNotes(), orderNotes()).flatMap(List::s
                 .stream()
                 .toList();
     }
-
 }

@@ -33,7 +33,6 @@ import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
-import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
@@ -177,7 +176,10 @@ public final class SuitePlanner implements RowCatalog {
                 slices,
                 jmhByRow,
                 request.isRemote() || request.usesHosts() ? Map.of() : threads(rows, registry),
- Stream.of(links.notes(), validation.partialOptionWarnings(), new RowNotes(rows, request.path(), jmh, registry).all())
+                Stream.of(
+                                links.notes(),
+                                validation.partialOptionWarnings(),
+                                new RowNotes(rows, request.path(), jmh, registry).all())
                         .flatMap(List::stream)
                         .toList());
     }
