@@ -75,6 +75,15 @@ class ShowSloTest {
     }
 
     @Test
+    void shouldFailATailThatIsFarBeyondItsLimitInEveryFork() {
+        assertThat(RunCommands.execute("show", "reference/overview.zip", "--slo=p99=15us")
+                        .out())
+                .containsPattern("tcp-nio .* fails +p99 over 15.0 us")
+                .containsPattern("aeron-udp .* fails +p99 over 15.0 us")
+                .containsPattern("aeron-ipc .* meets");
+    }
+
+    @Test
     void shouldApplyEveryLimit() {
         addOpenLoop("tcp-nio", "10k", "fast fast");
 
