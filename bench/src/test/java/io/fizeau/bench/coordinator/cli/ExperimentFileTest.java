@@ -56,30 +56,22 @@ class ExperimentFileTest {
             "lossy-subscriber",
             "packet-loss",
             "partitions",
-            "slow-subscriber");
+            "slow-subscriber",
+            "tail-under-loss");
 
     /** Maps an example to the bundled plug-in that it needs. */
-    private static final Map<String, String> PLUGIN_BY_EXAMPLE = Map.of(
-            "g1-or-zgc",
-            "netty",
-            "local-transports",
-            "netty",
-            "nginx",
-            "netty",
-            "competing-flow",
-            "netty",
-            "loss-recovery",
-            "netty",
-            "io-uring-or-epoll",
-            "netty",
-            "netty-grpc-or-aeron",
-            "netty",
-            "netty-or-aeron-mtu",
-            "netty",
-            "leader-crash",
-            "aeron-cluster",
-            "partitions",
-            "aeron-cluster");
+    private static final Map<String, String> PLUGIN_BY_EXAMPLE = Map.ofEntries(
+            Map.entry("g1-or-zgc", "netty"),
+            Map.entry("local-transports", "netty"),
+            Map.entry("nginx", "netty"),
+            Map.entry("competing-flow", "netty"),
+            Map.entry("loss-recovery", "netty"),
+            Map.entry("io-uring-or-epoll", "netty"),
+            Map.entry("netty-grpc-or-aeron", "netty"),
+            Map.entry("netty-or-aeron-mtu", "netty"),
+            Map.entry("leader-crash", "aeron-cluster"),
+            Map.entry("partitions", "aeron-cluster"),
+            Map.entry("tail-under-loss", "netty"));
 
     @TempDir
     Path home;
