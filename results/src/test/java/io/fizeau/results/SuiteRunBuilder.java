@@ -3,6 +3,8 @@ package io.fizeau.results;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricKind;
@@ -85,12 +87,14 @@ public final class SuiteRunBuilder {
         if (suite.primaryMetrics().contains(Metrics.P99)) {
             secondary.set(distribution + "p50", result(1000, "ns"));
         }
-        for (Metric metric : suite.primaryMetrics()) {
+        for (Metric metric : RowMetrics.primaryMetrics(suite, new LinkParameter(params.getOrDefault("impair", "")))) {
             // The tail stays above a median that is ten times worse.
             double typical = metric.id().equals("p99") ? 100_000 : metric.unit().equals("fraction") ? 0.94 : 1000;
             double value = typical * factor.applyAsDouble(metric) * (1 + NOISE * random.nextGaussian());
             if (metric.equals(Metrics.THROUGHPUT) || metric.equals(Metrics.TIME)) {
                 primary = result(value, metric.equals(Metrics.TIME) ? "ns/op" : "ops/s");
+            } else if (metric.equals(Metrics.MEAN)) {
+                secondary.set(distribution.replace(":", ""), result(value, "ns"));
             } else if (Metrics.PERCENTILES.contains(metric.id())) {
                 secondary.set(distribution + metric.id(), result(value, "ns"));
                 secondary.set(distribution + "max", result(1e8, "ns"));

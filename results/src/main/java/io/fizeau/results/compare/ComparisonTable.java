@@ -70,8 +70,8 @@ public final class ComparisonTable {
             final List<String> cells = new ArrayList<>(List.of(
                     nameFunction.apply(comparison),
                     comparison.metric().id(),
-                    comparison.baselineValue().text(),
-                    comparison.value().text(),
+                    comparison.baselineValue().textWithWideRange(),
+                    comparison.value().textWithWideRange(),
                     comparison.outcomeText()));
             boundColumn.ifPresent(column -> cells.add(comparison.boundText()));
             grid.add(cells, comparison.highlight());

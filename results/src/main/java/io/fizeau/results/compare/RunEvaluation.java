@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,6 +46,7 @@ public final class RunEvaluation {
     private final Map<RowKey, RunRow> rows = new HashMap<>();
     private final Map<RowKey, Scenario> scenarioByRow = new HashMap<>();
     private final Map<RowKey, Integer> rowIndexes = new HashMap<>();
+    private final Map<RowKey, Metric> leadMetrics = new ConcurrentHashMap<>();
     private final List<MetricComparison> comparisons;
     private final Map<RowKey, List<MetricComparison>> byRow;
     private final Map<RowKey, List<MetricComparison>> byBaseline;
@@ -199,6 +201,10 @@ public final class RunEvaluation {
 
     /** Returns the scenario's lead metric: the metric that its summary and ratio column report. */
     public Metric leadMetric(final Scenario scenario) {
+        return leadMetrics.computeIfAbsent(scenario.members().get(0).key(), key -> findLeadMetric(scenario));
+    }
+
+    private Metric findLeadMetric(final Scenario scenario) {
         final Stream<Metric> comparedMetrics = scenario.members().stream()
                 .flatMap(member -> comparisons(member).stream())
                 .filter(comparison ->
@@ -208,13 +214,12 @@ public final class RunEvaluation {
         final Stream<Metric> selectedMetrics = checks.selectedMetrics().stream()
                 .flatMap(id -> RowMetrics.find(scenario.members().get(0).row(), id).stream())
                 .map(RowMetric::metric);
-        final Stream<Metric> measuredMetrics = Stream.concat(
-                        selectedMetrics, scenario.suite().primaryMetrics().stream())
+        final Stream<Metric> measuredMetrics = Stream.concat(selectedMetrics, scenario.primaryMetrics().stream())
                 .filter(metric -> scenario.members().stream()
                         .anyMatch(member -> value(member, metric).isPresent()));
         return Stream.concat(comparedMetrics, measuredMetrics)
                 .findFirst()
-                .orElse(scenario.suite().primaryMetrics().get(0));
+                .orElse(scenario.primaryMetrics().get(0));
     }
 
     /** Returns the value to print. If the metric was compared, it is the value from which the ratio was computed. */

@@ -1,8 +1,10 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.document.Document;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,11 @@ public record Scenario(
     /** Returns the titles of the suite and the scenario. */
     public String fullTitle() {
         return Document.joinNonEmpty(", ", suite.title(), title());
+    }
+
+    /** Returns the metrics that get verdicts on this scenario's path, the most important first. */
+    public List<Metric> primaryMetrics() {
+        return RowMetrics.primaryMetrics(suite, members.get(0).row().link());
     }
 
     /** Returns the member with the given key, or throws {@link java.util.NoSuchElementException}. */

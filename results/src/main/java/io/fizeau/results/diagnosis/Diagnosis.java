@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Intervention;
 import io.fizeau.results.run.InterventionOutcome;
@@ -22,6 +23,9 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
     /** The stalls or drops per message that can determine p99, because each delays several messages. */
     private static final double TAIL_FRACTION = 0.001;
 
+    /** What adds less than this to a mean does not limit it. */
+    private static final double MIN_MEAN_OVER_MEDIAN = 1.1;
+
     /** Returns the diagnosis of the first metric of a row's suite; empty if the suite has none. */
     public static Optional<Diagnosis> of(final Row row) {
         return row.suite().flatMap(suite -> of(row, suite.primaryMetrics().get(0)));
@@ -30,7 +34,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
     /**
      * Returns the diagnosis of a stored row; empty if its suite has none.
      *
-     * @param compared the metric to explain. Any but a percentile above p50 stands for the row's median or rate.
+     * @param compared the metric to explain. Any but the mean and a percentile above p50 stands for the row's median or rate.
      */
     public static Optional<Diagnosis> of(final Row row, final Metric compared) {
         return row.suite()
@@ -40,7 +44,22 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                         .filter(ForkFinding::reportsFailedRequests)
                         .findFirst()
                         .map(failure -> new Diagnosis(Bottleneck.SERVER, failure.text()))
-                        .orElseGet(() -> of(Evidence.of(row, suite, compared))));
+                        .orElseGet(() -> compared.id().equals(Metrics.MEAN.id())
+                                ? ofMean(row, Evidence.of(row, suite, Metrics.P50))
+                                : of(Evidence.of(row, suite, compared))));
+    }
+
+    /** A mean has the cause of the median, unless slow messages make up much of it, or loss raises it notably. */
+    private static Diagnosis ofMean(final Row row, final Evidence median) {
+        final double medianNs = median.get(Counter.MEDIAN_LATENCY);
+        final double meanNs = RowMetrics.value(row, Metrics.MEAN).value();
+        if (!(meanNs >= MIN_MEAN_OVER_MEDIAN * medianNs)) {
+            return of(median);
+        }
+        final Diagnosis tail = of(new Evidence(median.load(), TailLatency.ofMean(row, medianNs), median.counters()));
+        return tail.bottleneck == Bottleneck.LOSS || medianNs < CommonRules.DOMINANT_LATENCY_FRACTION * meanNs
+                ? tail
+                : of(median);
     }
 
     /** Returns the diagnosis of a row, or {@link Bottleneck#UNKNOWN} if the interventions of the run have withdrawn it. */

@@ -26,7 +26,8 @@ public record JmhScore(double score, double error) {
         }
         final JmhMetric primary = results.get(0).primary();
         final String id = metric.id();
-        if (id.equals(Metrics.TIME.id()) || id.equals(Metrics.SAMPLE_MEAN.id())) {
+        if (id.equals(Metrics.TIME.id())
+                || (id.equals(Metrics.SAMPLE_MEAN.id()) && row.suite().isEmpty())) {
             return scaled(primary, ForkMetrics.nsPerOp(primary.unit()));
         }
         if (id.equals(Metrics.THROUGHPUT.id())) {

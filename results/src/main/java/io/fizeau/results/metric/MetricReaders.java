@@ -37,7 +37,8 @@ public final class MetricReaders {
             return JarMetrics.reader(metric);
         }
         return switch (id) {
-            case "mean" -> ForkMetrics::sampledMeanNs;
+            case "mean" ->
+                row.suite().isPresent() ? new MeanLatency(OpenLoopMetrics.isOpenLoop(row)) : ForkMetrics::sampledMeanNs;
             case "pooled.median" -> MetricReaders::pooledMedianNs;
             case "time" -> ForkMetrics::timeNs;
             case "throughput" -> fork -> ratePerSecond(row, fork);

@@ -27,6 +27,9 @@ public record MetricValue(
 
     private static final double NS_PER_MS = 1e6;
 
+    /** One value does not describe forks that differ by more than this factor. */
+    private static final double MAX_FORK_RATIO = 2;
+
     /** Aggregates the forks with the metric's {@link Aggregation}. */
     public static MetricValue of(final RowMetric rowMetric, final List<ForkResult> forks) {
         final ForkMetric reader = rowMetric.forkMetric();
@@ -91,7 +94,7 @@ public record MetricValue(
         return forks.isPresent();
     }
 
-    /** Returns whether this is an uncertain {@link Percentile}. */
+    /** Returns whether the data does not support this latency. */
     public boolean isUncertain() {
         return uncertainty != Uncertainty.NONE;
     }
@@ -153,8 +156,19 @@ public record MetricValue(
             case "ns", "ns/op" -> durationRange(1);
             case "ms" -> durationRange(NS_PER_MS);
             case "1/s" -> NumberFormats.countRange(forks);
+            case "fraction" -> NumberFormats.percent(forks.min()) + '-' + NumberFormats.percent(forks.max());
             default -> NumberFormats.significant(forks.min()) + '-' + NumberFormats.significant(forks.max());
         };
+    }
+
+    /** Returns the {@link #rangeText} if the forks differ more than twofold, and otherwise an empty string. */
+    public String wideRangeText() {
+        return forks.max() > MAX_FORK_RATIO * Math.max(metric.floor(), forks.min()) ? rangeText() : "";
+    }
+
+    /** Returns the {@link #text}, followed by the {@link #wideRangeText} if there is one. */
+    public String textWithWideRange() {
+        return wideRangeText().isEmpty() ? text() : text() + " (forks " + wideRangeText() + ')';
     }
 
     /** Formats the range in the same time unit as the value. */

@@ -1,10 +1,13 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.JmhResult;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,9 @@ import java.util.stream.Stream;
  * is descriptive: neither lower nor higher values are better. Stateless.
  */
 public final class RowMetrics {
+    /** A percentile jumps between messages with and without a loss, unless this many times its tail are hit. */
+    private static final double LOSS_MARGIN = 2;
+
     private RowMetrics() {}
 
     /** Returns the metrics that at least one fork has a value for, starting with the primary metrics. */
@@ -50,10 +56,29 @@ public final class RowMetrics {
         return filterWithValues(row, primaryMetrics(row).stream()).findFirst();
     }
 
-    /** Returns the primary metrics of the row's suite. Without a suite, they follow from JMH's mode and unit. */
+    /**
+     * Returns the primary metrics of a suite on a path. Random loss moves a percentile only if it hits enough messages, but any
+     * loss moves the mean. So the mean then joins a leading percentile, and leads unless the loss is certain to reach that.
+     */
+    public static List<Metric> primaryMetrics(final SuiteDescriptor suite, final LinkParameter link) {
+        final List<Metric> declared = suite.primaryMetrics();
+        final double percentBeyond = 100 - Metrics.percentOf(declared.get(0).id());
+        if (Double.isNaN(percentBeyond) || !link.hasRandomLoss()) {
+            return declared;
+        }
+        // In a closed loop, a whole burst can hit the retransmissions of one message.
+        final boolean isReached =
+                suite.loop() == LoadModel.OPEN && link.summedLossPercent() >= LOSS_MARGIN * percentBeyond;
+        final List<Metric> metrics = new ArrayList<>(declared);
+        metrics.remove(Metrics.MEAN);
+        metrics.add(isReached ? 1 : 0, Metrics.MEAN);
+        return List.copyOf(metrics);
+    }
+
+    /** Returns the primary metrics of the row's suite on its path. Without a suite, they follow from JMH's mode and unit. */
     public static List<Metric> primaryMetrics(final Row row) {
         if (row.suite().isPresent()) {
-            return row.suite().get().primaryMetrics();
+            return primaryMetrics(row.suite().get(), row.link());
         }
         final List<Metric> ofScore =
                 row.mode().equals("sample") ? List.of(Metrics.SAMPLE_MEAN, Metrics.P50, Metrics.P99) : ofJmhMode(row);
@@ -120,6 +145,7 @@ public final class RowMetrics {
                         row.suite().stream().flatMap(suite -> suite.metrics().stream()),
                         ofJmhMode(row).stream(),
                         JarMetrics.of(row).stream(),
+                        row.suite().map(suite -> Metrics.MEAN).stream(),
                         Metrics.PERCENTILES.stream().map(Metrics::percentile),
                         Metrics.common(id).filter(metric -> !isHarnessAllocation).stream())
                 .flatMap(stream -> stream)

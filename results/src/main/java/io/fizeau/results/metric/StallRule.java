@@ -21,6 +21,8 @@ public final class StallRule {
     /** The tolerated stalled fraction of a stream. One busy process per CPU causes about 0.75. */
     private static final double MAX_STALLED_FRACTION = 0.4;
 
+    private static final double NS_PER_MS = 1e6;
+
     private StallRule() {}
 
     /**
@@ -53,6 +55,19 @@ public final class StallRule {
         return delayedCount / count > (100 - percentile.percent()) / 100
                 && 2 * explainedTailCount >= tailCount
                 && forks.stream().anyMatch(fork -> percentile.valueNs() <= maxDelayNs(fork));
+    }
+
+    /**
+     * Returns whether stalls make up most of an open loop's mean latency in the median fork. The messages that are due within a
+     * stall wait for half of it on average.
+     */
+    static boolean determinesMean(final List<ForkResult> forks, final ForkMetric meanNs) {
+        final ForkMetric stalledShare = fork -> fork.latencies().disturbancesNs(DisturbanceKind.HOST_STALL).stream()
+                        .mapToDouble(stallNs -> 0.5 * stallNs * stallNs)
+                        .sum()
+                / (NS_PER_MS * OpenLoopMetrics.measuredMs(fork))
+                / meanNs.applyAsDouble(fork);
+        return ForkMetrics.summarize(forks, stalledShare).median() > 0.5;
     }
 
     /** Returns the share of the timeline's stalled time that is in stalls long enough to explain a latency; 1 if it has none. */

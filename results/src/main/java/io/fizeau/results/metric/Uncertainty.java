@@ -1,6 +1,6 @@
 package io.fizeau.results.metric;
 
-/** Why the data does not support a percentile. Tables mark all but {@link #NONE} with {@code ~}. */
+/** Why the data does not support a latency. Tables mark all but {@link #NONE} with {@code ~}. */
 public enum Uncertainty {
     /** The data supports the value. */
     NONE(""),

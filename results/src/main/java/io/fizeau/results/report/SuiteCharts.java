@@ -49,7 +49,7 @@ final class SuiteCharts {
                         evaluation.leadMetric(group.get(0)),
                         parameter);
                 if (declared.stream().noneMatch(chart -> showsTheSame(chart, trend))) {
-                    draw(trend, group).forEach(charts::add);
+                    draw(trend, scenarios).forEach(charts::add);
                 }
             }
         });

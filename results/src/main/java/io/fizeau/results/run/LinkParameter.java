@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The numbers in a row's impairment (see {@code docs/reference/impairment.md}), for the direction from the client to the
- * server. A malformed value is NaN. Immutable.
+ * server unless a method names both. A malformed value is NaN. Immutable.
  */
 public final class LinkParameter {
     /** The name of the JMH parameter. */
@@ -23,6 +23,7 @@ public final class LinkParameter {
 
     private static final String LOSS = "loss";
     private static final String TO_SERVER = "up.";
+    private static final List<String> DIRECTIONS = List.of(TO_SERVER, "down.");
 
     private final Map<String, String> settings = new LinkedHashMap<>();
 
@@ -57,6 +58,25 @@ public final class LinkParameter {
                 : Double.NaN;
     }
 
+    /** Returns whether either direction loses or corrupts packets at random, one by one or in bursts. */
+    public boolean hasRandomLoss() {
+        return summedLossPercent() > 0
+                || DIRECTIONS.stream()
+                        .anyMatch(direction ->
+                                !value(direction, "gilbert").isEmpty() || percent(direction, "corrupt") > 0);
+    }
+
+    /** Returns the sum of both directions' setting {@code loss}, in percent. */
+    public double summedLossPercent() {
+        return DIRECTIONS.stream()
+                .mapToDouble(direction -> percent(direction, LOSS))
+                .sum();
+    }
+
+    private double percent(final String direction, final String name) {
+        return value(direction, name).isEmpty() ? 0 : NumberParser.percent(value(direction, name));
+    }
+
     /** Returns the rate limit, or NaN if there is none. */
     public double bitsPerSecond() {
         return NumberParser.bitsPerSecond(value("rate"));
@@ -72,6 +92,10 @@ public final class LinkParameter {
     }
 
     private String value(final String name) {
-        return settings.getOrDefault(TO_SERVER + name, settings.getOrDefault(name, ""));
+        return value(TO_SERVER, name);
+    }
+
+    private String value(final String direction, final String name) {
+        return settings.getOrDefault(direction + name, settings.getOrDefault(name, ""));
     }
 }

@@ -13,8 +13,24 @@ import java.util.function.Function;
  *
  * @param forks in execution order, including failed ones.
  * @param suite the descriptor of the benchmark; empty for a benchmark of another project.
+ * @param path the {@linkplain ManifestPath#spec probed or stated path} between the hosts; empty if there is none.
  */
-public record Row(RowKey key, List<ForkResult> forks, Optional<SuiteDescriptor> suite) {
+public record Row(RowKey key, List<ForkResult> forks, Optional<SuiteDescriptor> suite, String path) {
+    /** Creates a row that ran on one host. */
+    public Row(final RowKey key, final List<ForkResult> forks, final Optional<SuiteDescriptor> suite) {
+        this(key, forks, suite, "");
+    }
+
+    /** Returns a copy with other forks. */
+    public Row withForks(final List<ForkResult> otherForks) {
+        return new Row(key, otherForks, suite, path);
+    }
+
+    /** Returns what lies between client and server: the emulated link, or else the real path. */
+    public LinkParameter link() {
+        final String impairment = key.param(LinkParameter.NAME);
+        return new LinkParameter(impairment.isEmpty() || impairment.equals(SuiteDescriptor.NONE) ? path : impairment);
+    }
 
     /** Returns the successful forks in execution order. */
     public List<ForkResult> successfulForks() {

@@ -40,12 +40,9 @@ public record Run(
     /** Returns the run with only some of its forks, and without the rows that then have none. The manifest is the same. */
     public Run filter(final Predicate<ForkEntry> isIncluded) {
         final List<Row> remaining = rows.stream()
-                .map(row -> new Row(
-                        row.key(),
-                        row.forks().stream()
-                                .filter(fork -> isIncluded.test(fork.entry()))
-                                .toList(),
-                        row.suite()))
+                .map(row -> row.withForks(row.forks().stream()
+                        .filter(fork -> isIncluded.test(fork.entry()))
+                        .toList()))
                 .filter(row -> !row.forks().isEmpty())
                 .toList();
         return new Run(location, files, manifest, hasManifest, remaining, problems, interventions);

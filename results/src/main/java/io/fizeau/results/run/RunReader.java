@@ -265,8 +265,9 @@ public final class RunReader {
     }
 
     private static List<Row> rows(final Map<RowKey, List<ForkResult>> forks, final Manifest manifest) {
+        final String path = manifest.networkPath().map(ManifestPath::spec).orElse("");
         return forks.entrySet().stream()
-                .map(e -> new Row(e.getKey(), e.getValue(), manifest.suite(e.getKey())))
+                .map(e -> new Row(e.getKey(), e.getValue(), manifest.suite(e.getKey()), path))
                 .toList();
     }
 }

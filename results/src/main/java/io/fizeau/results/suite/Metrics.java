@@ -32,6 +32,9 @@ public final class Metrics {
     /** Derived: the highest latency of all forks. */
     public static final Metric MAX = percentile("max");
 
+    /** Derived: the mean of the same distribution as {@link #P50}, in a suite. */
+    public static final Metric MEAN = lowerIsBetter("mean", "mean", NS);
+
     /** Derived: the mean of JMH's samples, which is its score. */
     public static final Metric SAMPLE_MEAN = lowerIsBetter("mean", "mean time", NS);
 

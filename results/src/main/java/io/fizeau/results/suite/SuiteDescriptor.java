@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param scenarioParameters the parameters that a scenario's heading shows even if all rows have the same value.
  * @param scenarioLabels the words that a heading shows in place of {@code name=value}.
  * @param primaryMetrics the metrics that get verdicts and decide the regression gate. The summary starts with the first
- *     one.
+ *     one. If that is a percentile, random loss adds {@link Metrics#MEAN}, which usually takes its place.
  * @param columns the columns of the full table. Primary metrics without a column get one before these columns.
  * @param legend a sentence or two that explain the columns.
  * @param totals the sums over all forks that the result states below its tables.
@@ -132,12 +132,12 @@ public record SuiteDescriptor(
     }
 
     /**
-     * Returns the ids of the metrics that can get a verdict. If the suite reports p99, the other percentiles are
-     * included too.
+     * Returns the ids of the metrics that can get a verdict. If the suite reports p99, the other percentiles and
+     * the mean are included too.
      */
     public List<String> comparableMetrics() {
         final Stream<Metric> percentiles = metrics().contains(Metrics.P99)
-                ? Metrics.PERCENTILES.stream().map(Metrics::percentile)
+                ? Stream.concat(Metrics.PERCENTILES.stream().map(Metrics::percentile), Stream.of(Metrics.MEAN))
                 : Stream.empty();
         return Stream.concat(metrics().stream(), percentiles)
                 .filter(metric -> metric.better() != MetricDirection.NEITHER

@@ -283,8 +283,8 @@ final class MultiRunDocument {
                         List.of(
                                 "  " + table.position(each).line().name(),
                                 each.metric().id(),
-                                each.baselineValue().text(),
-                                each.value().text(),
+                                each.baselineValue().textWithWideRange(),
+                                each.value().textWithWideRange(),
                                 each.outcomeText()),
                         each.highlight());
             }

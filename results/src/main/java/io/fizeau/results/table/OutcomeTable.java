@@ -12,6 +12,7 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.suite.DefaultBaseline;
@@ -42,7 +43,8 @@ final class OutcomeTable {
     private final SuiteDescriptor suite;
     private final List<ScenarioMember> members;
     private final Map<String, String> sharedQualifiers;
-    private final Map<GridColumn, Function<ScenarioMember, String>> columns = new LinkedHashMap<>();
+    private final List<GridColumn> columns = new ArrayList<>();
+    private final List<Function<ScenarioMember, String>> cellFormatters = new ArrayList<>();
 
     OutcomeTable(final RunEvaluation evaluation, final List<Scenario> scenarios) {
         this.evaluation = evaluation;
@@ -56,29 +58,34 @@ final class OutcomeTable {
 
     DocumentTable table(final int width) {
         if (WaitColumn.isNeeded(members)) {
-            columns.put(WaitColumn.HEADING, WaitColumn::text);
+            addColumn(WaitColumn.HEADING, WaitColumn::text);
         }
         for (final SuiteColumn column : SuiteTable.columns(evaluation, scenarios, false)) {
             if (column.equals(SuiteColumn.CPU)) {
                 final CpuColumn cpu = new CpuColumn(evaluation, members);
-                addColumn(cpu.heading(), cpu::total);
+                addUnlessEmpty(GridColumn.right(cpu.heading()), cpu::total);
             } else {
-                addColumn(column.heading(), member -> SuiteTable.text(evaluation, member, column));
+                addUnlessEmpty(
+                        GridColumn.right(column.heading()), member -> SuiteTable.text(evaluation, member, column));
+                addUnlessEmpty(
+                        GridColumn.leftJoined("fork range"),
+                        member -> SuiteTable.leadValue(evaluation, member, column)
+                                .map(MetricValue::wideRangeText)
+                                .orElse(""));
             }
         }
         if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
-            addColumn(
-                    SuiteTable.OVERHEAD,
+            addUnlessEmpty(
+                    GridColumn.right(SuiteTable.OVERHEAD),
                     member -> leadComparison(member).map(SuiteTable::addedTime).orElse(""));
         }
         if (suite.diagnosed()) {
-            columns.put(
-                    GridColumn.left(DiagnosisText.HEADING), member -> DiagnosisText.label(evaluation, member.row()));
+            addColumn(GridColumn.left(DiagnosisText.HEADING), member -> DiagnosisText.label(evaluation, member.row()));
         }
         ComparisonTable.boundColumn(members.stream()
                         .flatMap(member -> leadComparison(member).stream())
                         .toList())
-                .ifPresent(column -> columns.put(
+                .ifPresent(column -> addColumn(
                         column,
                         member -> leadComparison(member)
                                 .map(MetricComparison::boundText)
@@ -86,7 +93,7 @@ final class OutcomeTable {
         final boolean hasOutcomes =
                 members.stream().anyMatch(member -> !outcome(member).isEmpty());
         if (hasOutcomes || columns.isEmpty()) {
-            columns.put(GridColumn.left(outcomeHeading()), this::outcome);
+            addColumn(GridColumn.left(outcomeHeading()), this::outcome);
         }
         if (grid(title(), false).width() <= width) {
             return new DocumentTable(grid(title(), false));
@@ -135,7 +142,7 @@ final class OutcomeTable {
 
     /** Returns the table; if {@code isNarrow}, the outcome of each further metric gets its own line. */
     private Grid grid(final String firstHeading, final boolean isNarrow) {
-        final Grid grid = new Grid(Stream.concat(Stream.of(GridColumn.left(firstHeading)), columns.keySet().stream())
+        final Grid grid = new Grid(Stream.concat(Stream.of(GridColumn.left(firstHeading)), columns.stream())
                 .toArray(GridColumn[]::new));
         for (final Scenario scenario : scenarios) {
             if (scenarios.size() > 1) {
@@ -148,7 +155,7 @@ final class OutcomeTable {
                 above = isNested ? above : Optional.of(member.key());
                 final List<String> cells =
                         new ArrayList<>(List.of(INDENT + (isNested ? INDENT + effect(member) : name(member))));
-                columns.values().forEach(cell -> cells.add(cell.apply(member)));
+                cellFormatters.forEach(cell -> cells.add(cell.apply(member)));
                 final int last = cells.size() - 1;
                 for (final String part :
                         isNarrow && !outcome(member).isEmpty() ? outcomeParts(member) : List.of(cells.get(last))) {
@@ -184,7 +191,9 @@ final class OutcomeTable {
     }
 
     private String describe(final MetricComparison comparison) {
-        return comparison.changeInWords() + " with " + distinctLabel(evaluation.scenario(comparison.row()));
+        return comparison.changeInWords()
+                + (leadMetrics().size() > 1 ? " in " + comparison.metric().label() : "") + " with "
+                + distinctLabel(evaluation.scenario(comparison.row()));
     }
 
     /** Returns the suite and all that its scenarios share. */
@@ -284,9 +293,14 @@ final class OutcomeTable {
                 .orElse("");
     }
 
-    private void addColumn(final String heading, final Function<ScenarioMember, String> cell) {
+    private void addColumn(final GridColumn heading, final Function<ScenarioMember, String> cell) {
+        columns.add(heading);
+        cellFormatters.add(cell);
+    }
+
+    private void addUnlessEmpty(final GridColumn heading, final Function<ScenarioMember, String> cell) {
         if (members.stream().map(cell).anyMatch(text -> !text.isEmpty() && !text.equals(NumberFormats.NONE))) {
-            columns.put(GridColumn.right(heading), cell);
+            addColumn(heading, cell);
         }
     }
 

@@ -163,7 +163,7 @@ public record RowDetails(RunEvaluation evaluation, List<Row> rows) implements Co
         headings.add(GridColumn.left(""));
         final Grid grid = new Grid(headings.toArray(GridColumn[]::new));
         for (final ForkResult fork : row.forks()) {
-            final Row forkRow = new Row(row.key(), List.of(fork), row.suite());
+            final Row forkRow = row.withForks(List.of(fork));
             final List<String> cells = new ArrayList<>(List.of(round(fork)));
             columns.forEach(column ->
                     cells.add(RowMetrics.value(forkRow, column.metrics().get(0)).text()));

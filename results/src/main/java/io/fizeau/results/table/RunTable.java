@@ -123,6 +123,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
     private List<Metric> metrics(final Scenario scenario) {
         final Map<String, Metric> metrics = new LinkedHashMap<>();
         Stream.of(
+                        scenario.primaryMetrics().stream(),
                         scenario.suite().metrics().stream(),
                         scenario.members().stream()
                                 .flatMap(member -> evaluation.comparisons(member).stream())
@@ -158,7 +159,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                                 .map(ManifestTransport::waitStrategy)
                                 .orElse(""))
                 .with("metric", metric.id())
-                .with("primary", scenario.suite().primaryMetrics().contains(metric))
+                .with("primary", scenario.primaryMetrics().contains(metric))
                 .with("unit", metric.unit())
                 .with("better", metric.better().label())
                 .with("aggregation", value.metric().aggregation().name().toLowerCase(Locale.ROOT))

@@ -9,6 +9,7 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.table.AlignedTable.Cell;
 import io.fizeau.results.table.AlignedTable.Line;
 import io.fizeau.results.table.AlignedTable.Section;
@@ -21,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -213,7 +215,7 @@ final class SideBySideTables {
                 .toList();
     }
 
-    /** Returns a value, or the range of the valid values and their number. */
+    /** Returns a value, or the range of the valid values and their number. A wide range of any run's forks adds that of all. */
     private String value(final List<Cell> cells) {
         if (!hasRanges) {
             return cells.isEmpty() ? NumberFormats.NONE : value(cells.get(0));
@@ -225,16 +227,32 @@ final class SideBySideTables {
         if (valid.isEmpty()) {
             return cells.stream().allMatch(cell -> cell.validity().isValid()) ? NumberFormats.NONE : "invalid";
         }
-        final String low = value(valid.get(0));
-        final String high = value(valid.get(valid.size() - 1));
+        final String low = valid.get(0).value().text();
+        final String high = valid.get(valid.size() - 1).value().text();
+        final MetricValue extremes = MetricValue.of(
+                valid.get(0).value().metric(),
+                valid.stream()
+                        .map(cell -> cell.value().forks())
+                        .flatMapToDouble(forks -> DoubleStream.of(forks.min(), forks.max()))
+                        .toArray());
+        final boolean hasWideRange =
+                valid.stream().anyMatch(cell -> !cell.value().wideRangeText().isEmpty());
         final boolean isInAllRuns = valid.size()
                 == Collections.frequency(
                         columnsOfRuns, columnOfRun.apply(cells.get(0).run()));
-        return (low.equals(high) ? low : low + " to " + high) + (isInAllRuns ? "" : " in " + valid.size());
+        return (low.equals(high) ? low : low + " to " + high)
+                + (isInAllRuns ? "" : " in " + valid.size())
+                + (hasWideRange
+                        ? " (forks "
+                                + extremes.withGeometricMean(valid.get(valid.size() - 1)
+                                                .value()
+                                                .value())
+                                        .rangeText() + ')'
+                        : "");
     }
 
     private static String value(final Cell cell) {
-        return cell.validity().isValid() ? cell.value().text() : "invalid";
+        return cell.validity().isValid() ? cell.value().textWithWideRange() : "invalid";
     }
 
     private String ratioToFirst(final List<Cell> cells) {

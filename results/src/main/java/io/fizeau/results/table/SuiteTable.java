@@ -135,7 +135,8 @@ final class SuiteTable {
             final RunEvaluation evaluation, final List<Scenario> scenarios, final boolean isFull) {
         final SuiteDescriptor suite = scenarios.get(0).suite();
         final List<Metric> keyMetrics = Stream.concat(
-                        suite.primaryMetrics().stream(), scenarios.stream().map(evaluation::leadMetric))
+                        scenarios.stream().flatMap(scenario -> scenario.primaryMetrics().stream()),
+                        scenarios.stream().map(evaluation::leadMetric))
                 .toList();
         // The goodput is the throughput in the unit of a link.
         final Set<String> keyMetricIds = keyMetrics.stream()
@@ -183,21 +184,23 @@ final class SuiteTable {
             addColumn(GridColumn.right(cpu.heading()), cpu::bySide);
             return;
         }
-        final Metric firstMetric = column.metrics().get(0);
         addColumn(GridColumn.right(column.heading()), member -> text(evaluation, member, column));
-        if (firstMetric.id().equals(firstMeasuredPrimary().id())) {
-            addColumn(
-                    GridColumn.leftJoined("range"),
-                    member -> evaluation.value(member, firstMetric).rangeText());
-        }
+        addColumn(
+                GridColumn.leftJoined("range"),
+                member -> leadValue(evaluation, member, column)
+                        .map(MetricValue::rangeText)
+                        .orElse(""));
     }
 
-    private Metric firstMeasuredPrimary() {
-        return suite.primaryMetrics().stream()
-                .filter(metric -> members.stream()
-                        .anyMatch(member -> evaluation.value(member, metric).isPresent()))
+    /** Returns a row's value in a column if that has the lead metric of the row's scenario. */
+    static Optional<MetricValue> leadValue(
+            final RunEvaluation evaluation, final ScenarioMember member, final SuiteColumn column) {
+        final String leadId =
+                evaluation.leadMetric(evaluation.scenario(member.key())).id();
+        return column.metrics().stream()
+                .filter(metric -> metric.id().equals(leadId))
                 .findFirst()
-                .orElse(suite.primaryMetrics().get(0));
+                .map(metric -> evaluation.value(member, metric));
     }
 
     static String text(final RunEvaluation evaluation, final ScenarioMember member, final SuiteColumn column) {

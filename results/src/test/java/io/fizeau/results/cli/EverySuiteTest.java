@@ -227,6 +227,66 @@ class EverySuiteTest {
                 .isEqualTo(suite.primaryMetrics().stream().map(Metric::id).toList());
     }
 
+    @ParameterizedTest
+    @MethodSource("suites")
+    void shouldGiveTheRangeOfForksThatDifferMoreThanTwofold(SuiteDescriptor suite) {
+        for (double spread : new double[] {1.8, 2.2}) {
+            List<Path> runs = Stream.of("a", "b", "c", "d")
+                    .map(name -> withSpread(name + spread, suite, spread))
+                    .toList();
+            RunEvaluation evaluation = RunEvaluation.of(RunReader.read(runs.get(0)));
+            String range = evaluation.comparisons().get(0).value().rangeText();
+            String single = execute("show", runs.get(0)).out();
+            String sideBySide = execute("compare", runs.get(0), runs.get(1)).out();
+            String sides = execute(
+                            "compare", "x=" + runs.get(0), "x=" + runs.get(1), "y=" + runs.get(2), "y=" + runs.get(3))
+                    .out();
+
+            assertThat(single.contains(range)).as(single).isEqualTo(spread > 2);
+            assertThat(single.contains("fork range")).as(single).isEqualTo(spread > 2);
+            assertThat(sideBySide.contains("(forks " + range + ')'))
+                    .as(sideBySide)
+                    .isEqualTo(spread > 2);
+            assertThat(sides.substring(sides.indexOf("as the samples"))
+                            .split("\n\n", 2)[0]
+                            .contains("(forks "))
+                    .as(sides)
+                    .isEqualTo(spread > 2);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("suites")
+    void shouldNotCompareByAPercentileThatRareLossesMiss(SuiteDescriptor suite) {
+        SuiteRunBuilder run = run("run", suite);
+        run.variant("old");
+        run.variant("new");
+        Metric first = suite.primaryMetrics().get(0);
+        Metric moved = Metrics.PERCENTILES.contains(first.id()) ? Metrics.MEAN : first;
+        Path folder = run.row(suite, Map.of("variant", "old", "impair", "loss=0.1%"), 1)
+                .row(suite, Map.of("variant", "new", "impair", "loss=0.1%"), tenTimesWorse(moved))
+                .write();
+
+        RunEvaluation evaluation = RunEvaluation.of(RunReader.read(folder));
+        assertThat(evaluation.leadMetric(evaluation.scenarios().get(0))).isEqualTo(moved);
+        assertThat(execute("show", folder, "--fail-on-regression").status()).isEqualTo(ExitStatus.FAILED);
+    }
+
+    /** Writes a run in which the candidate's first metric is lower by a factor in every other fork. */
+    private Path withSpread(String name, SuiteDescriptor suite, double factor) {
+        SuiteRunBuilder run = run(name, suite);
+        run.variant("old");
+        run.variant("new");
+        int[] round = {0};
+        Metric lead = suite.primaryMetrics().get(0);
+        return run.row(suite, Map.of("variant", "old"), 1)
+                .row(
+                        suite,
+                        Map.of("variant", "new"),
+                        metric -> metric.equals(lead) && round[0]++ % 2 == 0 ? 1 / factor : 1)
+                .write();
+    }
+
     @Test
     void shouldRejectASuiteWithoutAPrimaryMetricThatCanGetAVerdict() {
         SuiteDescriptor.DescriptorBuilder suite = SuiteDescriptor.builder("future", "FutureBenchmark", "Future");

@@ -96,6 +96,16 @@ class JarGateTest {
                 .matches(result -> result.status() == 0 && result.out().contains("15% slower"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"190, false", "210, true"})
+    void shouldGiveTheRangeOfForksThatDifferMoreThanTwofold(double slowNs, boolean hasRange) {
+        int[] round = {0};
+        Path run = run(
+                "avgt", "none", isBase -> result("ns/op", !isBase && round[0]++ == 0 ? slowNs : 100), isBase -> "{}");
+
+        assertThat(execute("show", run).out().contains("(forks 100-")).isEqualTo(hasRange);
+    }
+
     private Path run(String mode, String note, Function<Boolean, String> primary, Function<Boolean, String> secondary) {
         RunFolderBuilder run = new RunFolderBuilder(folder);
         run.manifest().put("topology", JarRows.TOPOLOGY).withObject("/host").put(ClockResolution.HOST_FIELD, "10");

@@ -97,7 +97,7 @@ class DiagnosisTest {
         for (String pair : (DEFAULTS + counters).split(" ", -1)) {
             String[] parts = pair.split("=", 2);
             if (parts[0].equals("TAIL_LATENCY")) {
-                tail = new TailLatency("p99", Double.parseDouble(parts[1]), Double.NaN, List.of());
+                tail = new TailLatency("p99", Double.parseDouble(parts[1]), 0.01, Double.NaN, List.of());
             } else {
                 values.put(Counter.valueOf(parts[0]), Double.valueOf(parts[1]));
             }

@@ -40,7 +40,7 @@ class SuiteChartsTest {
         "balancing,        balancing",
         "subscribers,      subscribers subscribers subscribers",
         "slow-subscriber,  bad-subscriber",
-        "lossy-subscriber, bad-subscriber bad-subscriber trend",
+        "lossy-subscriber, bad-subscriber bad-subscriber trend trend",
         "partitions,       availability availability availability availability"
     })
     void shouldDrawTheChartsThatHaveValues(String run, String names) {

@@ -145,7 +145,7 @@ final class Interventions {
                 && comparison.filter(found -> found.verdict().isTested()).isPresent()) {
             outcome = outcome(comparison.get(), next != bottleneck && next != Bottleneck.UNKNOWN);
             text = (outcome == InterventionOutcome.NO_GAIN ? "no relevant gain, " : "")
-                    + (metric.equals(Metrics.P99) ? "p99 " : "")
+                    + (metric.equals(Metrics.P99) || metric.equals(Metrics.MEAN) ? metric.label() + ' ' : "")
                     + comparison.get().outcomeText();
         } else {
             outcome = InterventionOutcome.UNDECIDED;

@@ -7,9 +7,6 @@ import io.fizeau.results.suite.Metrics;
 /** The metrics of the suites {@code consensus} and {@code failover}. All describe what the client sees. */
 public final class ClusterMetrics {
 
-    /** The mean time from the submission of a command to its response. Unlike the median, it includes loss recovery. */
-    public static final Metric MEAN_COMMIT_TIME = Metric.lowerIsBetter("consensus:mean", "mean commit time", "ns");
-
     /** The slowest commit of a fork, which includes log compaction. */
     public static final Metric SLOWEST_COMMIT =
             Metrics.tail(Metric.lowerIsBetter("service:max", "slowest commit", "ns"));

@@ -149,7 +149,6 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
         drain();
         final LatencyDistribution latencies = recorder.drain();
         final List<SecondaryMetric> metrics = new ArrayList<>(warmUpMetrics);
-        metrics.add(SecondaryMetric.mean(ClusterMetrics.MEAN_COMMIT_TIME, latencies.meanNs()));
         metrics.add(SecondaryMetric.mean(
                 ClusterMetrics.RETRIES,
                 (double) (client.retryCount() - startRetryCount) / Math.max(1, latencies.count())));

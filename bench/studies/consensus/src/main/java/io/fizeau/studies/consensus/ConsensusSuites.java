@@ -24,12 +24,12 @@ public final class ConsensusSuites implements SuiteProvider {
     private static final SuiteDescriptor COMMIT = SuiteDescriptor.builder(
                     "consensus", "ConsensusBenchmark.commit", "Commit")
             .scenario("nodes", "leader", "fsync", "idle")
-            .primary(Metrics.P50, ClusterMetrics.MEAN_COMMIT_TIME, Metrics.P99)
+            .primary(Metrics.P50, Metrics.MEAN, Metrics.P99)
             .table(
                     "Commit: one write in flight, from the client's send to the leader's response, after a quorum has logged"
                             + " it; retries: the client's retransmissions per command.",
                     SuiteColumn.of(Metrics.P50),
-                    SuiteColumn.of("mean", ClusterMetrics.MEAN_COMMIT_TIME),
+                    SuiteColumn.of(Metrics.MEAN),
                     SuiteColumn.of(Metrics.P99),
                     SuiteColumn.of("retries", ClusterMetrics.RETRIES))
             .build();

@@ -8,7 +8,6 @@ import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.core.cluster.ClusterProtocol;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Layer;
-import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
@@ -76,7 +75,7 @@ class ClusterSuitesIT {
     }
 
     private static double value(Row row, Metric metric) {
-        return ForkMetrics.secondary(row.successfulForks().get(0), metric.id());
+        return RowMetrics.read(row, metric).valueIn(row.successfulForks().get(0));
     }
 
     @ParameterizedTest
@@ -172,8 +171,7 @@ class ClusterSuitesIT {
 
         assertThat(rows)
                 .hasSize(3)
-                .allSatisfy(row -> assertThat(value(row, ClusterMetrics.MEAN_COMMIT_TIME) / 50e6)
-                        .isBetween(1.0, 1.9));
+                .allSatisfy(row -> assertThat(value(row, Metrics.MEAN) / 50e6).isBetween(1.0, 1.9));
     }
 
     /** A commit takes one round trip to the leader, and one from the leader to a follower. */
@@ -184,7 +182,7 @@ class ClusterSuitesIT {
         List<Row> rows = run("--suites ConsensusBenchmark.commit --transports tcp-nio+raft"
                 + " --impair delay=5ms:pairs=0-1/20ms;0-2/20ms;1-2/20ms -- -wi 0 -i 1 -r 700ms");
 
-        assertThat(value(rows.get(0), ClusterMetrics.MEAN_COMMIT_TIME) / 50e6).isBetween(1.0, 1.6);
+        assertThat(value(rows.get(0), Metrics.MEAN) / 50e6).isBetween(1.0, 1.6);
     }
 
     @Test
