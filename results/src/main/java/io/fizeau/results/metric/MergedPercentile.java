@@ -14,8 +14,8 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * <p>Slow messages come in clusters, so only whole forks are independent. A latency lies outside the interval if a t test over
  * the forks shows that the share of slower messages is not that of the percentile (C. A. Francisco and W. A. Fuller, "Quantile
  * estimation with a complex survey design", Annals of Statistics 19, 1991). Where a few pauses decide, the interval thus spans
- * the latencies with and without them. A latency also lies below the interval if far too many messages of every fork are
- * slower. See {@code docs/decisions/0052-merged-percentiles.md}.
+ * the latencies with and without them. A latency also lies below the interval if the product of the forks' shares is far too
+ * high. See {@code docs/decisions/0052-merged-percentiles.md}.
  *
  * @param clusters the latencies of each fork or run, in nanoseconds; none is empty.
  * @param percent from 0 to 100, such as 99.
@@ -120,33 +120,41 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
                 .mapToDouble(cluster -> cluster.percentile(percent))
                 .toArray();
         final double relativeError = standardError(percentilesNs) / mean(percentilesNs);
-        return t -> {
-            int i = 0;
-            while (i < statistics.length - 1 && !(statistics[i] > t)) {
-                i++;
-            }
-            final double distance = Math.max(DISTANCES[i], Math.log1p(t * relativeError));
-            return direction < 0 ? Math.min(distance, distanceToMarkovBound(t)) : distance;
-        };
+        final DoubleUnaryOperator markovMargin = direction < 0 ? markovMargin() : t -> Double.POSITIVE_INFINITY;
+        return t -> Math.min(
+                Math.max(firstDistanceAbove(statistics, t), Math.log1p(t * relativeError)),
+                markovMargin.applyAsDouble(t));
     }
 
     /**
-     * Returns the distance to a lower bound that holds however much the forks differ, whereas the t test then has no power. By
-     * Markov's inequality, at most one fork in k has k times the mean share of slower messages. That all n forks do has a
-     * probability of at most k to the power of -n.
+     * Returns the distance to a lower bound that holds however much the forks differ, whereas the t test then has no power. At
+     * the true percentile, each fork's share of slower messages, divided by the percentile's share, has the mean 1. So has their
+     * product, which by Markov's inequality exceeds 1 / alpha with a probability of at most alpha.
      */
-    private double distanceToMarkovBound(final double t) {
-        final double alpha = TDistribution.of(clusters.size() - 1).survivalProbability(t);
-        final double slowerPercent = (100 - percent) / Math.pow(alpha, 1.0 / clusters.size());
+    private DoubleUnaryOperator markovMargin() {
         // A single value stands for a fork whose histogram is missing.
-        if (slowerPercent >= 100 || clusters.stream().anyMatch(cluster -> cluster.count() == 1)) {
-            return Double.POSITIVE_INFINITY;
+        if (clusters.stream().anyMatch(cluster -> cluster.count() == 1)) {
+            return t -> Double.POSITIVE_INFINITY;
         }
-        final double boundNs = clusters.stream()
-                .mapToDouble(cluster -> cluster.percentile(100 - slowerPercent))
-                .min()
-                .orElseThrow();
-        return Math.max(DISTANCES[0], Math.log(valueNs / boundNs));
+        final double[] products = new double[DISTANCES.length];
+        Arrays.fill(products, 1);
+        for (final Samples cluster : clusters) {
+            for (int i = 0; i < products.length; i++) {
+                products[i] *=
+                        cluster.countAbove(valueNs * Math.exp(-DISTANCES[i])) / (cluster.count() * (1 - percent / 100));
+            }
+        }
+        final TDistribution student = TDistribution.of(clusters.size() - 1);
+        return t -> firstDistanceAbove(products, 1 / student.survivalProbability(t));
+    }
+
+    /** Returns the shortest distance whose statistic exceeds a critical value, or else the longest. */
+    private static double firstDistanceAbove(final double[] statistics, final double critical) {
+        int i = 0;
+        while (i < statistics.length - 1 && !(statistics[i] > critical)) {
+            i++;
+        }
+        return DISTANCES[i];
     }
 
     /** Tests whether a latency is the percentile. The result is positive if too few messages are slower. */
