@@ -35,7 +35,7 @@ final class LatencyRules {
     static final List<Function<Evidence, Optional<Diagnosis>>> BY_PRECEDENCE = List.of(
             LatencyRules::environment,
             LatencyRules::oneSide,
-            LatencyRules::badSubscriber,
+            row -> badSubscriber(row, 0.5).filter(found -> !dominates(row, workNs(row))),
             LatencyRules::window,
             LatencyRules::wakeUps,
             LatencyRules::systemCalls,
@@ -135,9 +135,10 @@ final class LatencyRules {
                 row, isServer, isMainPart && busy >= ASYMMETRY * row.get(isServer ? CLIENT_BUSY : SERVER_BUSY));
     }
 
-    private static Optional<Diagnosis> badSubscriber(final Evidence row) {
+    /** Applies if at least a fraction of a fan-out's messages waits for one subscriber. */
+    static Optional<Diagnosis> badSubscriber(final Evidence row, final double fraction) {
         return Diagnosis.when(
-                row.get(Counter.BLOCKED) >= 0.5 && row.sum(RTT, TRANSMISSION_TIME) == 0 && !dominates(row, workNs(row)),
+                row.get(Counter.BLOCKED) >= fraction && row.sum(RTT, TRANSMISSION_TIME) == 0,
                 Bottleneck.RECEIVER,
                 "head-of-line blocking: " + row.text(Counter.BLOCKED) + " of the messages wait behind one subscriber");
     }

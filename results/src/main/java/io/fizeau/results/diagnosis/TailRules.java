@@ -20,7 +20,12 @@ import java.util.stream.DoubleStream;
 final class TailRules {
     /** The first rule that applies decides. A pause also causes drops, queues and schedule lag, so it comes first. */
     private static final List<Function<Evidence, Optional<Diagnosis>>> BY_PRECEDENCE = List.of(
-            TailRules::jvmPauses, LatencyRules::loss, TailRules::linkQueue, TailRules::stalls, TailRules::generator);
+            TailRules::jvmPauses,
+            LatencyRules::loss,
+            TailRules::linkQueue,
+            TailRules::stalls,
+            TailRules::badSubscriber,
+            TailRules::generator);
 
     private static final List<DisturbanceKind> JVM_PAUSES = List.of(
             DisturbanceKind.SERVER_GC,
@@ -129,6 +134,11 @@ final class TailRules {
                         + (isHost
                                 ? ""
                                 : ", while the JVMs' own threads, such as the JIT compilers, competed for the CPUs"));
+    }
+
+    /** A stall also leaves the slow or lossy subscriber behind the others. */
+    private static Optional<Diagnosis> badSubscriber(final Evidence row) {
+        return LatencyRules.badSubscriber(row, row.tail().fraction()).filter(found -> !canStallsExplain(row));
     }
 
     /** Stalls cause the schedule lag of a row that records them. */

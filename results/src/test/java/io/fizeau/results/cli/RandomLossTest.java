@@ -102,7 +102,7 @@ class RandomLossTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, true", "2, false"})
+    @CsvSource({"1, true", "4, false"})
     void shouldStopOnlyOnceTheMeanHasAVerdict(double noise, boolean isResolved) {
         int[] round = {0};
         Path run = new SuiteRunBuilder(folder)
@@ -110,13 +110,22 @@ class RandomLossTest {
                 .row(
                         StoredSuites.ROUND_TRIP,
                         Map.of("impair", "loss=1%", "transport", "timer"),
-                        metric -> metric.equals(Metrics.MEAN) ? Math.pow(noise, round[0]++ % 3 - 1) : 1)
+                        metric -> metric.equals(Metrics.MEAN) ? 2 * Math.pow(noise, round[0]++ % 3 - 1) : 2)
                 .write();
 
         assertThat(new SequentialStoppingRule(0, RunChecks.DEFAULT)
                         .unresolvedRows(RunEvaluation.of(RunReader.read(run)))
                         .isEmpty())
                 .isEqualTo(isResolved);
+    }
+
+    @Test
+    void shouldBlameTheLossySubscriberOnlyIfTheSenderWaitsForIt() {
+        String table = execute("show", "reference/lossy-subscriber.zip").out();
+
+        assertThat(table.substring(table.indexOf("link loss=5%")))
+                .containsPattern("\\(multicast\\) .* receiver +mean")
+                .containsPattern("\\(multicast,max\\) .* offered rate +mean");
     }
 
     /** A stall of 100 ms in 10 s adds 500 us to the mean. */
