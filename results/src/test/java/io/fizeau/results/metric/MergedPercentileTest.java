@@ -6,6 +6,7 @@ import io.fizeau.results.StoredRuns;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Samples;
+import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import java.io.IOException;
@@ -49,12 +50,12 @@ class MergedPercentileTest {
 
     /** The forks' speeds are log-normal, and so are their latencies. The true p99 is therefore known. */
     @ParameterizedTest
+    @Tag("ci")
     @CsvSource({"2, 0.1", "2, 1", "4, 0.1", "4, 0.4", "4, 1", "9, 0.4"})
     void shouldRarelyStartAboveTheTruePercentile(int forks, double forkSigma) {
         double trueNs = 1e4 * Math.exp(2.3263 * Math.hypot(forkSigma, 0.3));
 
-        long missCount = Stream.generate(() -> MergedPercentile.of(
-                        Stream.generate(() -> fork(forkSigma)).limit(forks).toList(), 99))
+        long missCount = Stream.generate(() -> p99(forks, forkSigma))
                 .limit(RUNS)
                 .filter(percentile -> percentile.lowNs() > trueNs)
                 .count();
@@ -62,11 +63,28 @@ class MergedPercentileTest {
         assertThat(missCount).isLessThanOrEqualTo(RUNS / 40);
     }
 
+    @ParameterizedTest
+    @Tag("ci")
+    @CsvSource({"4, 0.1", "4, 0.4", "4, 1", "6, 0.2", "9, 0.4", "15, 1"})
+    void shouldRarelyTellEqualRowsApart(int forks, double forkSigma) {
+        long differenceCount = Stream.generate(() -> p99(forks, forkSigma).ratioTo(p99(forks, forkSigma), forks, 0.95))
+                .limit(RUNS)
+                .filter(RatioEstimate::isSignificant)
+                .count();
+
+        assertThat(differenceCount).isLessThanOrEqualTo(RUNS / 20);
+    }
+
     @Test
     void shouldNotTakeAPercentileWithoutAHistogramForAllMessagesOfItsFork() {
         assertThat(MergedPercentile.of(List.of(Samples.of(100), Samples.of(120)), 99)
                         .lowNs())
                 .isLessThan(100);
+    }
+
+    private MergedPercentile p99(int forks, double forkSigma) {
+        return MergedPercentile.of(
+                Stream.generate(() -> fork(forkSigma)).limit(forks).toList(), 99);
     }
 
     private Samples fork(double sigma) {
