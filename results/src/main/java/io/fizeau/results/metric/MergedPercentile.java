@@ -14,8 +14,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * <p>Slow messages come in clusters, so only whole forks are independent. A latency lies outside the interval if a t test over
  * the forks shows that the share of slower messages is not that of the percentile (C. A. Francisco and W. A. Fuller, "Quantile
  * estimation with a complex survey design", Annals of Statistics 19, 1991). Where a few pauses decide, the interval thus spans
- * the latencies with and without them. A latency also lies below the interval if the product of the forks' shares is far too
- * high. See {@code docs/decisions/0052-merged-percentiles.md}.
+ * the latencies with and without them. See {@code docs/decisions/0052-merged-percentiles.md}.
  *
  * @param clusters the latencies of each fork or run, in nanoseconds; none is empty.
  * @param percent from 0 to 100, such as 99.
@@ -40,7 +39,31 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
 
     /** Returns the lower end of the 95% confidence interval; NaN for fewer than two clusters. */
     public double lowNs() {
-        return boundNs(-1);
+        return Math.max(boundNs(-1), markovBoundNs());
+    }
+
+    /**
+     * Returns a lower bound that holds however much the forks differ, whereas the t test then has no power; 0 if there is none.
+     * At the true percentile, each fork's share of slower messages, divided by the percentile's share, has the mean 1. So has
+     * their product, which by Markov's inequality exceeds 1 / alpha with a probability of at most alpha.
+     */
+    private double markovBoundNs() {
+        // A single value stands for a fork whose histogram is missing.
+        if (clusters.stream().anyMatch(cluster -> cluster.count() == 1)) {
+            return 0;
+        }
+        final double alpha = (1 - RatioEstimate.CONFIDENCE) / 2;
+        for (final double distance : DISTANCES) {
+            final double latencyNs = valueNs * Math.exp(-distance);
+            double product = 1;
+            for (final Samples cluster : clusters) {
+                product *= (double) cluster.countAbove(latencyNs) / cluster.count() / (1 - percent / 100);
+            }
+            if (product > 1 / alpha) {
+                return latencyNs;
+            }
+        }
+        return 0;
     }
 
     /** Returns the upper end of the same interval. */
@@ -58,7 +81,7 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
     }
 
     /**
-     * Returns this value divided by another. The interval combines the asymmetric ones of both (G. Y. Zou and A. Donner,
+     * Returns this value divided by another. The interval combines those of both t tests (G. Y. Zou and A. Donner,
      * "Construction of confidence limits about effect measures: a general approach", Statistics in Medicine 27, 2008).
      *
      * @param pairs the number of rounds that both have, which is only reported.
@@ -120,41 +143,13 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
                 .mapToDouble(cluster -> cluster.percentile(percent))
                 .toArray();
         final double relativeError = standardError(percentilesNs) / mean(percentilesNs);
-        final DoubleUnaryOperator markovMargin = direction < 0 ? markovMargin() : t -> Double.POSITIVE_INFINITY;
-        return t -> Math.min(
-                Math.max(firstDistanceAbove(statistics, t), Math.log1p(t * relativeError)),
-                markovMargin.applyAsDouble(t));
-    }
-
-    /**
-     * Returns the distance to a lower bound that holds however much the forks differ, whereas the t test then has no power. At
-     * the true percentile, each fork's share of slower messages, divided by the percentile's share, has the mean 1. So has their
-     * product, which by Markov's inequality exceeds 1 / alpha with a probability of at most alpha.
-     */
-    private DoubleUnaryOperator markovMargin() {
-        // A single value stands for a fork whose histogram is missing.
-        if (clusters.stream().anyMatch(cluster -> cluster.count() == 1)) {
-            return t -> Double.POSITIVE_INFINITY;
-        }
-        final double[] products = new double[DISTANCES.length];
-        Arrays.fill(products, 1);
-        for (final Samples cluster : clusters) {
-            for (int i = 0; i < products.length; i++) {
-                products[i] *=
-                        cluster.countAbove(valueNs * Math.exp(-DISTANCES[i])) / (cluster.count() * (1 - percent / 100));
+        return t -> {
+            int i = 0;
+            while (i < statistics.length - 1 && !(statistics[i] > t)) {
+                i++;
             }
-        }
-        final TDistribution student = TDistribution.of(clusters.size() - 1);
-        return t -> firstDistanceAbove(products, 1 / student.survivalProbability(t));
-    }
-
-    /** Returns the shortest distance whose statistic exceeds a critical value, or else the longest. */
-    private static double firstDistanceAbove(final double[] statistics, final double critical) {
-        int i = 0;
-        while (i < statistics.length - 1 && !(statistics[i] > critical)) {
-            i++;
-        }
-        return DISTANCES[i];
+            return Math.max(DISTANCES[i], Math.log1p(t * relativeError));
+        };
     }
 
     /** Tests whether a latency is the percentile. The result is positive if too few messages are slower. */

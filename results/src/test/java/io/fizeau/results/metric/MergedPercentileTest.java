@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The lower end of a merged percentile's confidence interval. */
+/** The confidence intervals of a merged percentile whose forks differ in speed. */
 class MergedPercentileTest {
     private static final int RUNS = 400;
 
