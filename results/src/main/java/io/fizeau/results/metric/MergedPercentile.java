@@ -39,7 +39,31 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
 
     /** Returns the lower end of the 95% confidence interval; NaN for fewer than two clusters. */
     public double lowNs() {
-        return boundNs(-1);
+        return Math.max(boundNs(-1), markovBoundNs());
+    }
+
+    /**
+     * Returns a lower bound that holds however much the forks differ, whereas the t test then has no power; 0 if there is none.
+     * At the true percentile, each fork's share of slower messages, divided by the percentile's share, has the mean 1. So has
+     * their product, which by Markov's inequality exceeds 1 / alpha with a probability of at most alpha.
+     */
+    private double markovBoundNs() {
+        // A single value stands for a fork whose histogram is missing.
+        if (clusters.stream().anyMatch(cluster -> cluster.count() == 1)) {
+            return 0;
+        }
+        final double alpha = (1 - RatioEstimate.CONFIDENCE) / 2;
+        for (final double distance : DISTANCES) {
+            final double latencyNs = valueNs * Math.exp(-distance);
+            double product = 1;
+            for (final Samples cluster : clusters) {
+                product *= (double) cluster.countAbove(latencyNs) / cluster.count() / (1 - percent / 100);
+            }
+            if (product > 1 / alpha) {
+                return latencyNs;
+            }
+        }
+        return 0;
     }
 
     /** Returns the upper end of the same interval. */
@@ -57,7 +81,7 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
     }
 
     /**
-     * Returns this value divided by another. The interval combines the asymmetric ones of both (G. Y. Zou and A. Donner,
+     * Returns this value divided by another. The interval combines those of both t tests (G. Y. Zou and A. Donner,
      * "Construction of confidence limits about effect measures: a general approach", Statistics in Medicine 27, 2008).
      *
      * @param pairs the number of rounds that both have, which is only reported.
