@@ -180,7 +180,8 @@ public final class EtaEstimator {
         return sum(forks.entrySet().stream().map(row -> forkTime(row.getKey()).multipliedBy(row.getValue())));
     }
 
-    private Duration forkTime(final PlannedRow row) {
+    /** Returns the expected time of a row's next fork. */
+Duration forkTime(final PlannedRow row) {
         return measuredTimes.getOrDefault(
                 row,
                 Duration.ofMillis(Math.round(hostFactor * schedule.forkTime(row).toMillis())));

@@ -1,4 +1,6 @@
 package io.fizeau.bench.coordinator.progress;
+import io.fizeau.results.document.NumberFormats;
+import java.util.stream.Collectors;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
@@ -20,7 +22,10 @@ public final class PlainProgress implements ProgressListener {
     /** A repeated control delays its scenario's line by minutes, so it gets a line after this time without output. */
     private static final long CONTROL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private final PrintStream out;
+    /** Forks that would keep a log silent for longer announce their start and their time. */
+private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+
+private final PrintStream out;
     private final LongSupplier clockNs;
 
     private final EtaEstimator eta;
@@ -60,7 +65,12 @@ public final class PlainProgress implements ProgressListener {
     @Override
     public void onForksStart(final List<PlannedRow> rows) {
         eta.onForksStart(rows);
-    }
+final Duration time = rows.stream().map(eta::forkTime).reduce(Duration.ZERO, Duration::plus);
+if (time.plusNanos(clockNs.getAsLong() - lastLineNs).compareTo(MAX_SILENCE) > 0) {
+onStep(eta.status() + rows.get(0).scenarioLabel() + ": " + rows.stream().map(PlannedRow::name).collect(Collectors.joining(", "))
++ ", about " + NumberFormats.estimate(time));
+}
+}
 
     @Override
     public void onControlStart(final PlannedRow row) {
