@@ -219,8 +219,7 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
     private void verify() {
         isVerifying = true;
         for (int key = 0; key < KeyValueStore.KEY_COUNT; key++) {
-            while (!client.hasCapacity()
-                    || client.nextSequence() - completedCount >= Math.max(UNMEASURED_WINDOW, maxInFlight)) {
+            while (client.nextSequence() - completedCount >= Math.max(UNMEASURED_WINDOW, maxInFlight)) {
                 poll();
             }
             submit(key, commands.get(key));
@@ -239,7 +238,11 @@ public final class CommitLoad implements CommandListener, AutoCloseable {
         submit(key, commands.put(key, client.nextSequence()));
     }
 
+    /** Waits for capacity first. Later commands overtake a lost one, so a single command in flight can exhaust it. */
     private void submit(final int key, final DirectBuffer command) {
+        while (!client.hasCapacity()) {
+            poll();
+        }
         final int slot = slot(client.nextSequence());
         keys[slot] = key;
         submittedNs[slot] = System.nanoTime();
