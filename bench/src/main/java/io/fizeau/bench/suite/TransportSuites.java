@@ -138,7 +138,12 @@ public final class TransportSuites implements SuiteProvider {
                     .baseline(DefaultBaseline.WITHOUT_LAYERS)
                     .primary(Metrics.P50, Metrics.P99)
                     .table(SECURITY_LEGEND, SuiteColumn.ALLOCATION)
-                    .build());
+                    .build()) {
+                @Override
+                public Optional<String> unmetRequirementUnderLoss(final ConfiguredTransport transport) {
+                    return requireReliable(transport);
+                }
+            };
 
     private static final Suite SECURE_ONE_WAY =
             new StreamSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")

@@ -3,10 +3,15 @@ package io.fizeau.bench.coordinator.cli;
 import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.bench.common.settings.BenchProperties;
+import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.bench.suite.BuiltInSuites;
 import io.fizeau.bench.suite.Suite;
+import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
@@ -16,49 +21,82 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs one short fork of each built-in suite, from the command line to the report. */
 @Tag("ci")
 class SuiteRunsIT {
+    /** The rate is for the suites that need a bottleneck. */
+    private static final String LOSSY_LINK = "loss=3%:delay=1ms:rate=100mbit:queue=100k";
+
     @TempDir
     Path home;
 
-    static Stream<String> links() {
-        return BuiltInSuites.all().stream().map(SuiteRunsIT::link).distinct();
+    @Test
+    void shouldMeasureEverySuiteThatNeedsNoPrivileges() throws IOException, InterruptedException {
+        List<Suite> suites =
+                BuiltInSuites.all().stream().filter(suite -> !needsTun(suite)).toList();
+
+        run(
+                "udp-proxy",
+                suites,
+                suite -> suite.linkUse().isRequired()
+                        ? "impair: delay=1ms, " + settings(suite, List.of("arq-selective"), "-wi 0 -i 1 -r 1500ms")
+                        : settings(suite, defaultTransports(suite).limit(1).toList(), "-wi 0 -i 1 -r 200ms"));
     }
 
-    /** Returns the emulator that needs no privileges, unless the suite rejects it or the transports that it carries. */
-    private static String link(Suite suite) {
-        boolean isRejected = suite.unmetRequirement(Transports.installed().resolve("arq-selective"))
-                        .isPresent()
-                || !suite.supportsLink(Links.named("udp-proxy"));
-        return suite.linkUse().isRequired() && isRejected ? "tun" : "udp-proxy";
-    }
-
-    @ParameterizedTest
-    @MethodSource("links")
-    void shouldMeasureEverySuite(String link) throws IOException, InterruptedException {
-        if (link.equals("tun")) {
-            assumeTun();
-        }
-        List<Suite> suites = BuiltInSuites.all().stream()
-                .filter(suite -> link(suite).equals(link))
+    /** A suite that sets its own impairment runs here too, because it needs the same privileges. */
+    @Test
+    void shouldMeasureEverySuiteOverALossyLink() throws IOException, InterruptedException {
+        assumeTun();
+        List<Suite> all = BuiltInSuites.all();
+        List<Suite> rejecting = all.stream().filter(this::rejectsLossyLink).toList();
+        assertThat(rejecting)
+                .as("the suites that this test cannot run over a lossy link")
+                .extracting(Suite::label)
+                .containsExactlyInAnyOrder("recovery", "compression", "balancing", "caching");
+        List<Suite> suites = all.stream()
+                .filter(suite -> !rejecting.contains(suite) || needsTun(suite))
                 .toList();
-        List<String> lines = new ArrayList<>(List.of("rounds: 1", "link: " + link));
+
+        List<Row> rows = run(
+                "tun",
+                suites,
+                suite -> rejecting.contains(suite)
+                        ? settings(suite, defaultTransports(suite).limit(1).toList(), "-wi 0 -i 1 -r 200ms")
+                        : "impair: '" + LOSSY_LINK + "', "
+                                + settings(suite, lossyTransports(suite), lossyJmhOptions(suite)),
+                "--skip-tck",
+                // The adaptive warm-up has loops of its own, which -wi would skip without this property.
+                "--jvm-args=-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + "=200");
+
+        assertThat(rows)
+                .filteredOn(row -> LOSSY_LINK.equals(row.key().params().get("impair")))
+                .extracting(row -> row.key().transport())
+                .contains("tcp-nio", "udp", "udp+raft");
+    }
+
+    /** Runs suites with their settings, and checks that every fork has a result. */
+    private List<Row> run(String link, List<Suite> suites, Function<Suite, String> settings, String... options)
+            throws IOException, InterruptedException {
+        List<String> lines = new ArrayList<>(List.of("rounds: 1", "seed: 1", "link: " + link));
         lines.add("suites: "
                 + suites.stream().map(suite -> suite.descriptor().benchmark()).toList());
         lines.add("perSuite:");
-        suites.forEach(suite -> lines.add("  " + suite.descriptor().benchmark() + ": {" + oneRow(suite) + '}'));
+        suites.forEach(suite -> lines.add("  " + suite.descriptor().benchmark() + ": {" + settings.apply(suite) + '}'));
         Path file = Files.write(home.resolve("suites.yaml"), lines);
 
-        try (FizeauProcess fizeau = FizeauProcess.start(home, "run", file.toString())) {
+        String[] arguments = Stream.concat(Stream.of("run", file.toString()), Stream.of(options))
+                .toArray(String[]::new);
+        try (FizeauProcess fizeau = FizeauProcess.start(home, arguments)) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
         }
 
@@ -79,22 +117,60 @@ class SuiteRunsIT {
                 .content()
                 .contains(
                         suites.stream().map(suite -> suite.descriptor().title()).toList());
+        return rows;
     }
 
-    /** Returns the settings that select the first default value of each parameter. */
-    private static String oneRow(Suite suite) {
-        boolean usesProxy = suite.linkUse().isRequired() && link(suite).equals("udp-proxy");
-        StringBuilder settings = new StringBuilder(usesProxy ? "impair: delay=1ms, " : "");
-        StringBuilder jmh = new StringBuilder("jmh: -wi 0 -i 1 -r ");
-        jmh.append(usesProxy ? "1500ms" : "200ms");
+    /** Returns whether a suite needs a link, and rejects the emulator without privileges or the transports that it carries. */
+    private static boolean needsTun(Suite suite) {
+        boolean isRejected = suite.unmetRequirement(Transports.installed().resolve("arq-selective"))
+                        .isPresent()
+                || !suite.supportsLink(Links.named("udp-proxy"));
+        return suite.linkUse().isRequired() && isRejected;
+    }
+
+    private boolean rejectsLossyLink(Suite suite) {
+        DryRun plan = DryRun.of(home, "run", "--suites", suite.descriptor().benchmark(), "--impair", LOSSY_LINK);
+        return plan.status() != 0;
+    }
+
+    /** Returns a default transport, and UDP with the same layers if the suite accepts that under loss. */
+    private static List<String> lossyTransports(Suite suite) {
+        TransportSpec reliable = defaultTransports(suite)
+                .map(Transports.installed()::resolve)
+                .filter(transport -> transport.guarantees().has(Guarantee.CROSSES_HOSTS))
+                .map(ConfiguredTransport::spec)
+                .max(Comparator.comparingInt(spec -> spec.layers().size()))
+                .orElseThrow();
+        ConfiguredTransport unreliable = Transports.installed()
+                .resolve(reliable.layers().stream()
+                        .map(layer -> '+' + layer.name())
+                        .collect(Collectors.joining("", "udp", "")));
+        return suite.unmetRequirement(unreliable)
+                        .or(() -> suite.unmetRequirementUnderLoss(unreliable))
+                        .isPresent()
+                ? List.of(reliable.text())
+                : List.of(reliable.text(), unreliable.spec().text());
+    }
+
+    private static String lossyJmhOptions(Suite suite) {
+        return "-wi 1 -w 50ms -i 1 -r 200ms"
+                + (defaults(suite).containsKey(IterationExtension.PARAM)
+                        ? " -p " + IterationExtension.PARAM + "=0s"
+                        : "");
+    }
+
+    private static Stream<String> defaultTransports(Suite suite) {
+        return Stream.of(defaults(suite).get("transport"));
+    }
+
+    /** Returns the settings that select the transports, and the first default value of every other parameter. */
+    private static String settings(Suite suite, List<String> transports, String jmhOptions) {
+        StringBuilder settings = new StringBuilder("transports: " + transports + ", ");
+        StringBuilder jmh = new StringBuilder("jmh: " + jmhOptions);
         defaults(suite).forEach((name, values) -> {
-            if (name.equals("transport")) {
-                settings.append("transports: ")
-                        .append(usesProxy ? "arq-selective" : values[0])
-                        .append(", ");
-            } else if (name.equals("messageBytes")) {
+            if (name.equals("messageBytes")) {
                 settings.append("sizes: ").append(values[0]).append(", ");
-            } else if (values.length > 1) {
+            } else if (values.length > 1 && !name.equals("transport")) {
                 jmh.append(" -p ").append(name).append('=').append(values[0]);
             }
         });

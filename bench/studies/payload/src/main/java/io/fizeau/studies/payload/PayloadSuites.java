@@ -86,7 +86,19 @@ public final class PayloadSuites implements SuiteProvider {
 
     @Override
     public List<Suite> suites() {
-        return List.of(new Suite(CODECS), new CompressionSuite());
+        return List.of(new CodecSuite(), new CompressionSuite());
+    }
+
+    private static final class CodecSuite extends Suite {
+
+        CodecSuite() {
+            super(CODECS);
+        }
+
+        @Override
+        public Optional<String> unmetRequirementUnderLoss(final ConfiguredTransport transport) {
+            return requireReliable(transport);
+        }
     }
 
     private static final class CompressionSuite extends Suite {
