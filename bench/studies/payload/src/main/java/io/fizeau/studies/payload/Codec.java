@@ -30,8 +30,8 @@ public interface Codec {
     Order decode(DirectBuffer buffer, int offset, int length);
 
     /**
-     * Returns the {@link Order#digest()} of an encoded order. Flyweight codecs read every field in place, without
-     * creating an object.
+     * Returns the {@link Order#digest()} of an encoded order. A codec reads every field from its own flyweights
+     * or message classes if it has any, because a copy into an {@link Order} is no part of decoding.
      *
      * @throws TransportException if the bytes are not a valid order.
      */

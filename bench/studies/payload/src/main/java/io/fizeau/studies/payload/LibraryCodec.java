@@ -53,10 +53,7 @@ public abstract class LibraryCodec implements Codec {
 
     @Override
     public final Order decode(final DirectBuffer source, final int offset, final int length) {
-        if (length > scratch.length) {
-            throw Codec.malformed(name, "length " + length + " is too large");
-        }
-        source.getBytes(offset, scratch, 0, length);
+        load(source, offset, length);
         try {
             return read(scratch, length);
         } catch (final IOException | RuntimeException e) {
@@ -64,11 +61,33 @@ public abstract class LibraryCodec implements Codec {
         }
     }
 
+    @Override
+    public final long digest(final DirectBuffer source, final int offset, final int length) {
+        load(source, offset, length);
+        try {
+            return readDigest(scratch, length);
+        } catch (final IOException | RuntimeException e) {
+            throw Codec.malformed(name, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void load(final DirectBuffer source, final int offset, final int length) {
+        if (length > scratch.length) {
+            throw Codec.malformed(name, "length " + length + " is too large");
+        }
+        source.getBytes(offset, scratch, 0, length);
+    }
+
     /** Encodes the order and returns its length in bytes. */
     abstract int write(Order order, byte[] destination) throws IOException;
 
     /** Decodes an order. May throw any exception for malformed input, but no {@link Error}. */
     abstract Order read(byte[] source, int length) throws IOException;
+
+    /** Returns the digest of an encoded order. A library with its own message classes reads them, without an {@link Order}. */
+    long readDigest(final byte[] source, final int length) throws IOException {
+        return read(source, length).digest();
+    }
 
     static int copy(final byte[] bytes, final byte[] destination) {
         System.arraycopy(bytes, 0, destination, 0, bytes.length);
@@ -120,6 +139,23 @@ public abstract class LibraryCodec implements Codec {
                     message.getAccount(),
                     message.getQuantity(),
                     fills);
+        }
+
+        @Override
+        long readDigest(final byte[] source, final int length) throws IOException {
+            final OrderMessage message = OrderMessage.parser().parseFrom(source, 0, length);
+            long digest = Order.digest(
+                    message.getId(),
+                    message.getTimeNs(),
+                    Order.packSymbol(message.getSymbol()),
+                    message.getBuy(),
+                    message.getPrice(),
+                    message.getAccount(),
+                    message.getQuantity());
+            for (final FillMessage fill : message.getFillsList()) {
+                digest = Order.digest(digest, fill.getId(), fill.getTimeNs(), fill.getPrice(), fill.getQuantity());
+            }
+            return digest;
         }
     }
 
