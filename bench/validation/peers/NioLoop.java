@@ -4,38 +4,58 @@ import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.ByteChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.function.IntFunction;
+import java.util.zip.CRC32C;
 
-/** Length-prefixed messages on a spinning socket channel. */
+/** Length-prefixed messages on a spinning socket channel. The property {@code crc32c} appends a checksum to each. */
 final class NioLoop {
-    private static final int FRAME_BYTES = Integer.BYTES + Side.BYTES;
+    private static final boolean HAS_CHECKSUM = Boolean.getBoolean("crc32c");
+    private static final int CHECKSUM_OFFSET = Integer.BYTES + Side.BYTES;
+    private static final int FRAME_BYTES = CHECKSUM_OFFSET + (HAS_CHECKSUM ? Integer.BYTES : 0);
     private static final int BATCH = Side.messagesPerBatch(FRAME_BYTES);
 
-    private final ByteBuffer message = allocate(Side.BYTES);
-    private final ByteBuffer out = allocate(BATCH * FRAME_BYTES);
-    private final ByteBuffer in = allocate(256 << 10);
-    private final SocketChannel socket = Side.IS_SERVER ? accept() : SocketChannel.open(Side.ADDRESS);
+    private final CRC32C crc = new CRC32C();
+    private final ByteChannel socket;
+    private final ByteBuffer message;
+    private final ByteBuffer out;
+    private final ByteBuffer outView;
+    private final ByteBuffer in;
+    private final ByteBuffer inView;
 
-    private NioLoop() throws IOException {
-        socket.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+    NioLoop(ByteChannel socket, IntFunction<ByteBuffer> allocator) {
+        this.socket = socket;
+        message = allocator.apply(Side.BYTES);
+        out = allocator.apply(BATCH * FRAME_BYTES).order(ByteOrder.nativeOrder());
+        outView = out.duplicate();
+        in = allocator.apply(256 << 10).order(ByteOrder.nativeOrder());
+        inView = in.duplicate();
     }
 
     public static void main(String[] args) throws Exception {
         Side.run(Thread::new, () -> {
             Side.pin();
-            for (NioLoop loop = new NioLoop(); ; ) {
-                if (Side.maySend()) {
-                    loop.send();
-                } else {
-                    loop.receive();
-                }
-            }
+            return new NioLoop(open(), ByteBuffer::allocateDirect).run();
         });
     }
 
-    private static ByteBuffer allocate(int bytes) {
-        return ByteBuffer.allocateDirect(bytes).order(ByteOrder.nativeOrder());
+    Void run() throws IOException {
+        while (true) {
+            if (Side.maySend()) {
+                send();
+            } else {
+                receive();
+            }
+        }
+    }
+
+    /** Returns this side's non-blocking channel. */
+    static SocketChannel open() throws IOException {
+        SocketChannel socket = Side.IS_SERVER ? accept() : SocketChannel.open(Side.ADDRESS);
+        socket.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
+        return socket;
     }
 
     private static SocketChannel accept() throws IOException {
@@ -51,6 +71,9 @@ final class NioLoop {
                 out.put(offset + Integer.BYTES, message, 0, Side.BYTES);
             }
             out.putInt(offset, Side.BYTES).putLong(offset + Integer.BYTES, Side.next());
+            if (HAS_CHECKSUM) {
+                out.putInt(offset + CHECKSUM_OFFSET, checksum(outView, offset));
+            }
         }
         write(out.clear());
     }
@@ -61,11 +84,23 @@ final class NioLoop {
         }
         int offset = 0;
         for (int end = in.flip().limit(); end - offset >= FRAME_BYTES; offset += FRAME_BYTES) {
+            if (HAS_CHECKSUM && checksum(inView, offset) != in.getInt(offset + CHECKSUM_OFFSET)) {
+                throw new IOException("wrong checksum");
+            }
             if (Side.onMessage(in.getLong(offset + Integer.BYTES), in.getInt(offset))) {
+                if (HAS_CHECKSUM) { // a response is a message of its own
+                    in.putInt(offset + CHECKSUM_OFFSET, checksum(inView, offset));
+                }
                 write(in);
             }
         }
         in.position(offset).compact();
+    }
+
+    private int checksum(ByteBuffer view, int offset) {
+        crc.reset();
+        crc.update(view.limit(offset + CHECKSUM_OFFSET).position(offset + Integer.BYTES));
+        return (int) crc.getValue();
     }
 
     private void write(ByteBuffer bytes) throws IOException {

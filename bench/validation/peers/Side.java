@@ -6,8 +6,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadFactory;
@@ -77,10 +75,7 @@ final class Side {
 
     /** Pins the calling thread, and those that it starts later. */
     static void pin() throws Exception {
-        String id = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName().toString();
-        if (new ProcessBuilder("taskset", "-cp", System.getProperty("cpu"), id).start().waitFor() != 0) {
-            throw new IllegalStateException("taskset failed");
-        }
+        Host.pin("cpu");
     }
 
     static void announce(int port) {

@@ -11,8 +11,7 @@ final class SocketLoop {
     public static void main(String[] args) throws Exception {
         Side.run(Thread::new, () -> {
             Side.pin();
-            Socket socket = Side.IS_SERVER ? accept() : new Socket(Side.ADDRESS.getAddress(), Side.ADDRESS.getPort());
-            socket.setTcpNoDelay(true);
+            Socket socket = open();
             DataInputStream in = new DataInputStream(socket.getInputStream());
             for (ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + Side.BYTES); ; ) {
                 if (Side.maySend()) {
@@ -24,6 +23,13 @@ final class SocketLoop {
                 }
             }
         });
+    }
+
+    /** Returns this side's socket. */
+    static Socket open() throws IOException {
+        Socket socket = Side.IS_SERVER ? accept() : new Socket(Side.ADDRESS.getAddress(), Side.ADDRESS.getPort());
+        socket.setTcpNoDelay(true);
+        return socket;
     }
 
     private static Socket accept() throws IOException {

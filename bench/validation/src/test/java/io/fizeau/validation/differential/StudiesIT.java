@@ -12,8 +12,6 @@ import io.fizeau.validation.peer.Alternation;
 import io.fizeau.validation.peer.DirectLoop;
 import io.fizeau.validation.peer.PeerLoad;
 import io.fizeau.validation.peer.PeerSample;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,7 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 
-/** Compares the studies with queueing theory, simulations, bare libraries and the compression tools. */
+/** Compares the studies with queueing theory, simulations and bare libraries. */
 @Tag("studies")
 class StudiesIT extends DifferentialCases {
     private static final List<String> POLICIES =
@@ -68,7 +66,7 @@ class StudiesIT extends DifferentialCases {
 
     @Override
     int drawnCaseCount() {
-        return 17;
+        return 15;
     }
 
     @Override
@@ -82,7 +80,6 @@ class StudiesIT extends DifferentialCases {
                         random.nextInt(16) / 10.0,
                         (int) logUniform(random, 1, 101),
                         number % 2 * Math.round(logUniform(random, 100, 100_000)));
-            case 15, 16 -> checkCompression(random, number % 2 == 0 ? "lz4" : "zstd");
             default -> checkHandshake(oneOf(random, "tls-nio", "tls-blocking"), (int) logUniform(random, 32, 8_192));
         }
     }
@@ -223,7 +220,7 @@ class StudiesIT extends DifferentialCases {
         assertBetween(roundTrips, Math.floor(captured), Math.floor(captured));
     }
 
-    private static String keysProperty() {
+    static String keysProperty() {
         return "-Dkeys="
                 + KeyDirectory.openOrCreate(
                                 Transports.installed().resolve("tls-nio").settings())
@@ -268,32 +265,5 @@ class StudiesIT extends DifferentialCases {
         // With an even number of nodes, MicroRaft commits on half of them: see its RaftState.logReplicationQuorumSize.
         int quorum = spec.endsWith("microraft") && nodes % 2 == 0 ? nodes / 2 : nodes / 2 + 1;
         assertBetween(result.value("p50") / 2e6 / (clientMs + followersMs.get(quorum - 2)), 0.9, 1.1);
-    }
-
-    /** The tool compresses each message's worth of a generated log as a file of its own. */
-    private void checkCompression(SplittableRandom random, String tool) throws Exception {
-        int bytes = (int) logUniform(random, 1_024, 60_000);
-        int[] words = random.ints((int) logUniform(random, 30, 3_000), 0, Integer.MAX_VALUE)
-                .toArray();
-        StringBuilder log = new StringBuilder();
-        while (log.length() < 64 * bytes) {
-            log.append("key=")
-                    .append(Integer.toString(words[random.nextInt(words.length)], 36))
-                    .append('\n');
-        }
-        Path directory = Files.createTempDirectory(home, "samples");
-        long compressedBytes = 0;
-        for (int i = 0; i < 64; i++) {
-            Path message = Files.writeString(directory.resolve("message"), log.substring(i * bytes, (i + 1) * bytes));
-            compressedBytes += new ProcessBuilder(tool, "-c", message.toString())
-                    .start()
-                    .getInputStream()
-                    .readAllBytes()
-                    .length;
-        }
-        CommandResult result = fizeau(
-                "run --suites compression --transports tcp-nio+%s --sizes %s --payload %s",
-                tool, bytes, Files.writeString(directory.resolve("log"), log));
-        assertBetween(result.value("compression:ratio") * compressedBytes / 64 / bytes, 0.9, 1.1);
     }
 }

@@ -26,8 +26,7 @@ public final class Alternation implements AutoCloseable {
     /** Starts the reference, which the caller closes, and blocks until it is warm. */
     public Alternation(Peer peer, PeerLoad load, int messageBytes) throws Exception {
         this.peer = peer;
-        peer.start(load, messageBytes);
-        peer.signal("STOP");
+        peer.prepare(load, messageBytes);
         listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         new Thread(task, "alternation").start();
     }
@@ -68,9 +67,7 @@ public final class Alternation implements AutoCloseable {
                 Stream.concat(Stream.of(fork), fork.descendants()).toList();
         PeerProcess.signal("STOP", processes.stream());
         try {
-            peer.signal("CONT");
-            samplesByFork.computeIfAbsent(fork.pid(), pid -> new ArrayList<>()).add(peer.sample());
-            peer.signal("STOP");
+            samplesByFork.computeIfAbsent(fork.pid(), pid -> new ArrayList<>()).add(peer.resumeForSample());
         } finally {
             PeerProcess.signal("CONT", processes.stream());
         }

@@ -1,13 +1,9 @@
 package io.fizeau.validation.peer;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.spi.ToolProvider;
 
 /** A program of {@code bench/validation/peers}. */
 public final class DirectLoop extends Peer {
@@ -27,16 +23,10 @@ public final class DirectLoop extends Peer {
     /** Compiles a loop, with only its libraries on the class path. */
     public DirectLoop(Path home, String name, String libraries, String properties, int warmUpSeconds)
             throws IOException {
-        String classes = Files.createTempDirectory(home, "peer").toString();
         this.name = name;
-        this.classPath = libraries.isEmpty() ? classes : classes + ':' + libraries;
+        this.classPath = compile(home, name, libraries);
         this.properties = properties;
         this.warmUp = Duration.ofSeconds(warmUpSeconds);
-        String[] arguments = "-proc:none -sourcepath validation -cp %s -d %s validation/peers/%s.java"
-                .formatted(classPath, classes, name)
-                .split(" ", -1);
-        assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments))
-                .isZero();
     }
 
     @Override
@@ -59,7 +49,13 @@ public final class DirectLoop extends Peer {
 
     /** Runs a program that is no loop, and returns the number that it prints after a label. */
     public double runOnce(String arguments, String label) throws IOException {
-        return java(classPath, properties + " peers." + name + ' ' + arguments).await('^' + label + " (\\d+)")[0];
+        return runOnce("env", arguments, label);
+    }
+
+    /** Runs such a program through a command, for example in a network namespace. It can pin its threads as a fork does. */
+    public double runOnce(String wrapper, String arguments, String label) throws IOException {
+        return java(wrapper, classPath, properties + ' ' + cpuProperties() + " peers." + name + ' ' + arguments)
+                .await('^' + label + " (\\S+)")[0];
     }
 
     private void warmUpFor(Duration time) throws IOException {

@@ -1,0 +1,128 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.studies.payload.Codec;
+import io.fizeau.validation.peer.Alternation;
+import io.fizeau.validation.peer.CodecPeer;
+import io.fizeau.validation.peer.DirectLoop;
+import io.fizeau.validation.peer.Peer;
+import io.fizeau.validation.peer.PeerLoad;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
+
+/** Compares the suites {@code codecs} and {@code compression} with direct loops on the bare libraries, and with the tools. */
+@Tag("payload")
+class PayloadIT extends DifferentialCases {
+    private static final List<String> CODECS =
+            Codec.installed().stream().map(Codec::name).toList();
+    private static final List<String> ALGORITHMS = List.of("lz4", "zstd", "deflate");
+    private static final int MESSAGE_COUNT = 64;
+    private static final int HEADER_BYTES = 32;
+    private static final double TOLERANCE = 1.25;
+
+    /** The end of the search for the break-even, and so only a lower bound of it. */
+    private static final double MAX_MBIT = 10_000;
+
+    @Override
+    Map<String, Executable> fixedCases() {
+        return Map.of();
+    }
+
+    @Override
+    int drawnCaseCount() {
+        return CODECS.size() + 2 * ALGORITHMS.size();
+    }
+
+    @Override
+    void checkDrawn(SplittableRandom random, int number) throws Exception {
+        int index = (number - 1) % drawnCaseCount();
+        if (index < CODECS.size()) {
+            checkCodec(CODECS.get(index), random.nextBoolean(), random.nextLong());
+        } else {
+            checkCompression(random, ALGORITHMS.get((index - CODECS.size()) % ALGORITHMS.size()));
+        }
+    }
+
+    private void checkCodec(String codec, boolean isBlocking, long seed) throws Exception {
+        try (CodecPeer peer = new CodecPeer(home, codec, isBlocking, seed);
+                Alternation alternation = new Alternation(peer, PeerLoad.ROUND_TRIP, 0)) {
+            CommandResult result = fizeau(
+                    "run --suites codecs --transports %s -- -p codec=%s -i 5 -r 100ms %s",
+                    isBlocking ? "tcp-blocking" : "tcp-nio", codec, alternation.jmhOption());
+            assertThat(alternation.finish()).as(result.text()).hasSize(1);
+            CodecPeer.CodecCosts expected = peer.medians();
+            CodecPeer.CodecCosts measured = new CodecPeer.CodecCosts(
+                    result.secondary("codec:bytes"),
+                    result.value("codec:encode"),
+                    result.value("codec:decode"),
+                    result.value("codec:roundTrip"));
+            System.out.println("  " + measured + " against " + expected);
+            assertBetween(measured.bytes() / expected.bytes(), 0.9, 1.1);
+            assertBetween(measured.encodeNs() / expected.encodeNs(), 1 / TOLERANCE, TOLERANCE);
+            assertBetween(measured.decodeNs() / expected.decodeNs(), 1 / TOLERANCE, TOLERANCE);
+            assertBetween(measured.totalNs() / expected.totalNs(), 1 / TOLERANCE, TOLERANCE);
+        }
+    }
+
+    /** Compression must win on a link that is slower than the break-even, and lose on one that is faster. */
+    private void checkCompression(SplittableRandom random, String algorithm) throws Exception {
+        int bytes = (int) logUniform(random, 1_024, 60_000);
+        int level = random.nextInt(1, algorithm.equals("zstd") ? 20 : 10);
+        String log = drawLog(random, MESSAGE_COUNT * bytes);
+        Path file = Files.writeString(Files.createTempFile(home, "log", ""), log);
+        CommandResult result = fizeau(
+                "run --suites compression --transports tcp-nio+%s --sizes %s --payload %s",
+                algorithm.equals("lz4") ? algorithm : algorithm + "?level=" + level, bytes, file);
+        double mbit = result.value("compression:breakEven");
+        System.out.println("  break-even: " + Math.round(mbit) + " Mbit/s");
+        try (DirectLoop loop = new DirectLoop(home, "CompressionLoop", Peer.libraries("lz4", "zstd"), "", 0)) {
+            String arguments = algorithm + ' ' + level + ' ' + file + ' ' + bytes + ' ';
+            double below = loop.runOnce("unshare -rn", arguments + Math.round(1e6 * mbit / TOLERANCE), "speedup");
+            double above = loop.runOnce("unshare -rn", arguments + Math.round(1e6 * mbit * TOLERANCE), "speedup");
+            assertBetween(1, mbit < MAX_MBIT ? above : 0, below);
+        }
+        String tool = switch (algorithm) {
+            case "lz4" -> "lz4 -c";
+            case "zstd" -> "zstd -c -" + level;
+            default -> "gzip -nc -" + level;
+        };
+        assertBetween(result.value("compression:ratio") / toolRatio(tool, log, bytes), 0.9, 1.1);
+    }
+
+    private static String drawLog(SplittableRandom random, int bytes) {
+        int[] words = random.ints((int) logUniform(random, 30, 3_000), 0, Integer.MAX_VALUE)
+                .toArray();
+        StringBuilder log = new StringBuilder();
+        while (log.length() < bytes) {
+            log.append("key=")
+                    .append(Integer.toString(words[random.nextInt(words.length)], 36))
+                    .append('\n');
+        }
+        return log.toString();
+    }
+
+    /** The tool compresses each message as a file of its own. A message starts with a header that is as good as random. */
+    private double toolRatio(String tool, String log, int bytes) throws Exception {
+        long compressedBytes = 0;
+        for (int i = 0; i < MESSAGE_COUNT; i++) {
+            byte[] header = new byte[HEADER_BYTES];
+            new SplittableRandom(i).nextBytes(header);
+            Path message = Files.write(home.resolve("message"), header);
+            Files.writeString(
+                    message, log.substring(i * bytes + HEADER_BYTES, (i + 1) * bytes), StandardOpenOption.APPEND);
+            compressedBytes += new ProcessBuilder((tool + ' ' + message).split(" ", -1))
+                    .start()
+                    .getInputStream()
+                    .readAllBytes()
+                    .length;
+        }
+        return (double) MESSAGE_COUNT * bytes / compressedBytes;
+    }
+}
