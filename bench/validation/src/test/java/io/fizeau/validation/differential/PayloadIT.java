@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.studies.payload.Codec;
 import io.fizeau.validation.peer.Alternation;
 import io.fizeau.validation.peer.CodecPeer;
+import io.fizeau.validation.peer.CodecPeer.CodecCosts;
 import io.fizeau.validation.peer.DirectLoop;
 import io.fizeau.validation.peer.Peer;
 import io.fizeau.validation.peer.PeerLoad;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 
@@ -24,6 +28,7 @@ class PayloadIT extends DifferentialCases {
             Codec.installed().stream().map(Codec::name).toList();
     private static final List<String> ALGORITHMS = List.of("lz4", "zstd", "deflate");
     private static final int MESSAGE_COUNT = 64;
+    private static final int SAMPLE_COUNT = 5;
     private static final int HEADER_BYTES = 32;
     private static final double TOLERANCE = 1.25;
 
@@ -51,23 +56,38 @@ class PayloadIT extends DifferentialCases {
     }
 
     private void checkCodec(String codec, boolean isBlocking, long seed) throws Exception {
+        CommandResult result;
+        Map<Integer, CodecCosts> references = new HashMap<>();
         try (CodecPeer peer = new CodecPeer(home, codec, isBlocking, seed);
                 Alternation alternation = new Alternation(peer, PeerLoad.ROUND_TRIP, 0)) {
-            CommandResult result = fizeau(
-                    "run --suites codecs --transports %s -- -p codec=%s -i 5 -r 100ms %s",
-                    isBlocking ? "tcp-blocking" : "tcp-nio", codec, alternation.jmhOption());
+            result = fizeau(
+                    "run --suites codecs --transports %s -- -p codec=%s -i %s -r 100ms %s",
+                    isBlocking ? "tcp-blocking" : "tcp-nio", codec, SAMPLE_COUNT, alternation.jmhOption());
             assertThat(alternation.finish()).as(result.text()).hasSize(1);
-            CodecPeer.CodecCosts expected = peer.medians();
-            CodecPeer.CodecCosts measured = new CodecPeer.CodecCosts(
-                    result.secondary("codec:bytes"),
-                    result.value("codec:encode"),
-                    result.value("codec:decode"),
-                    result.value("codec:roundTrip"));
-            System.out.println("  " + measured + " against " + expected);
-            assertBetween(measured.bytes() / expected.bytes(), 0.9, 1.1);
-            assertBetween(measured.encodeNs() / expected.encodeNs(), 1 / TOLERANCE, TOLERANCE);
-            assertBetween(measured.decodeNs() / expected.decodeNs(), 1 / TOLERANCE, TOLERANCE);
-            assertBetween(measured.totalNs() / expected.totalNs(), 1 / TOLERANCE, TOLERANCE);
+            references.put(0, peer.medians());
+        }
+        // The JIT compiler makes a library's speed differ between JVMs, so a disagreement starts further ones.
+        IntFunction<CodecCosts> reference =
+                run -> references.computeIfAbsent(run, any -> measureAlone(codec, isBlocking, seed));
+        assertBetween(result.secondary("codec:bytes") / reference.apply(0).bytes(), 0.9, 1.1);
+        assertTime(result.value("codec:encode"), run -> reference.apply(run).encodeNs());
+        assertTime(result.value("codec:decode"), run -> reference.apply(run).decodeNs());
+        assertTime(result.value("codec:roundTrip"), run -> reference.apply(run).totalNs());
+    }
+
+    private void assertTime(double measuredNs, IntToDoubleFunction referenceNs) {
+        assertNearOrWithinSpread(measuredNs, referenceNs, ns -> (TOLERANCE - 1) * ns);
+    }
+
+    private CodecCosts measureAlone(String codec, boolean isBlocking, long seed) {
+        try (CodecPeer peer = new CodecPeer(home, codec, isBlocking, seed)) {
+            peer.prepare(PeerLoad.ROUND_TRIP, 0);
+            for (int i = 0; i < SAMPLE_COUNT; i++) {
+                peer.resumeForSample();
+            }
+            return peer.medians();
+        } catch (Exception e) {
+            throw new IllegalStateException("the reference failed", e);
         }
     }
 

@@ -245,15 +245,16 @@ public abstract class LibraryCodec implements Codec {
                 if (fillCount < 0 || fillCount > Order.MAX_FILLS) {
                     throw new KryoException(fillCount + " fills");
                 }
-                final List<Fill> fills = new ArrayList<>(fillCount);
+                final Fill[] fills = new Fill[fillCount];
                 for (int i = 0; i < fillCount; i++) {
-                    fills.add(new Fill(
+                    fills[i] = new Fill(
                             source.readVarLong(true),
                             source.readLong(),
                             source.readVarLong(true),
-                            source.readVarInt(true)));
+                            source.readVarInt(true));
                 }
-                return new Order(id, timeNs, symbol, buy, price, account, quantity, fills);
+                // The order would copy any other list again.
+                return new Order(id, timeNs, symbol, buy, price, account, quantity, List.of(fills));
             }
         }
     }

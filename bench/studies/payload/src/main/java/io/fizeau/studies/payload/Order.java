@@ -2,6 +2,7 @@ package io.fizeau.studies.payload;
 
 import io.fizeau.core.random.SplitMix64;
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -62,7 +63,10 @@ public record Order(
                         .toList());
     }
 
-    /** Returns a hash of all fields. Flyweight codecs compute the same value without creating an {@link Order}. */
+    /**
+     * Returns the sum of all fields. Flyweight codecs compute the same value without creating an {@link Order}. The
+     * multiplications of a hash would be a large part of their decode time.
+     */
     public long digest() {
         long digest = digest(id, timeNs, packSymbol(symbol), buy, price, account, quantity);
         for (final Fill fill : fills) {
@@ -80,14 +84,13 @@ public record Order(
             final long price,
             final int account,
             final int quantity) {
-        return 31 * (31 * (31 * (31 * (31 * (31 * id + timeNs) + packedSymbol) + (buy ? 1 : 0)) + price) + account)
-                + quantity;
+        return id + timeNs + packedSymbol + (buy ? 1 : 0) + price + account + quantity;
     }
 
     /** Returns the digest updated with one fill. */
     public static long digest(
             final long previousDigest, final long id, final long timeNs, final long price, final int quantity) {
-        return 31 * (31 * (31 * (31 * previousDigest + id) + timeNs) + price) + quantity;
+        return previousDigest + id + timeNs + price + quantity;
     }
 
     /** Packs a symbol into a long, with the first character in the lowest byte. */
@@ -101,10 +104,10 @@ public record Order(
 
     /** Reverses {@link #packSymbol}. */
     public static String unpackSymbol(final long packed) {
-        final StringBuilder symbol = new StringBuilder();
-        for (long remaining = packed; remaining != 0; remaining >>>= Byte.SIZE) {
-            symbol.append((char) (remaining & 0xff));
+        final byte[] symbol = new byte[Long.BYTES - Long.numberOfLeadingZeros(packed) / Byte.SIZE];
+        for (int i = 0; i < symbol.length; i++) {
+            symbol[i] = (byte) (packed >>> (Byte.SIZE * i));
         }
-        return symbol.toString();
+        return new String(symbol, StandardCharsets.ISO_8859_1);
     }
 }
