@@ -181,7 +181,7 @@ public final class EtaEstimator {
     }
 
     /** Returns the expected time of a row's next fork. */
-Duration forkTime(final PlannedRow row) {
+    Duration forkTime(final PlannedRow row) {
         return measuredTimes.getOrDefault(
                 row,
                 Duration.ofMillis(Math.round(hostFactor * schedule.forkTime(row).toMillis())));

@@ -1,9 +1,8 @@
 package io.fizeau.bench.coordinator.progress;
-import io.fizeau.results.document.NumberFormats;
-import java.util.stream.Collectors;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.table.ProvisionalText;
 import java.io.PrintStream;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Append-only progress output for logs and pipes: one line per scenario and round. Used by one thread. */
 public final class PlainProgress implements ProgressListener {
@@ -23,9 +23,9 @@ public final class PlainProgress implements ProgressListener {
     private static final long CONTROL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** Forks that would keep a log silent for longer announce their start and their time. */
-private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
 
-private final PrintStream out;
+    private final PrintStream out;
     private final LongSupplier clockNs;
 
     private final EtaEstimator eta;
@@ -65,12 +65,13 @@ private final PrintStream out;
     @Override
     public void onForksStart(final List<PlannedRow> rows) {
         eta.onForksStart(rows);
-final Duration time = rows.stream().map(eta::forkTime).reduce(Duration.ZERO, Duration::plus);
-if (time.plusNanos(clockNs.getAsLong() - lastLineNs).compareTo(MAX_SILENCE) > 0) {
-onStep(eta.status() + rows.get(0).scenarioLabel() + ": " + rows.stream().map(PlannedRow::name).collect(Collectors.joining(", "))
-+ ", about " + NumberFormats.estimate(time));
-}
-}
+        final Duration time = rows.stream().map(eta::forkTime).reduce(Duration.ZERO, Duration::plus);
+        if (time.plusNanos(clockNs.getAsLong() - lastLineNs).compareTo(MAX_SILENCE) > 0) {
+            onStep(eta.status() + rows.get(0).scenarioLabel() + ": "
+                    + rows.stream().map(PlannedRow::name).collect(Collectors.joining(", ")) + ", about "
+                    + NumberFormats.estimate(time));
+        }
+    }
 
     @Override
     public void onControlStart(final PlannedRow row) {

@@ -1,6 +1,4 @@
 package io.fizeau.bench.coordinator.cli;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
 
 /**
@@ -24,13 +24,13 @@ import org.awaitility.core.ConditionFactory;
 public final class FizeauProcess implements AutoCloseable {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(200);
     private static final Pattern LONG_FORK = Pattern.compile(", about (\\d+) min[^\\n]*\\.\\.\\.\\n\\z");
-private static final boolean HAS_GNU_ENV = HostRequirements.succeeds("env --default-signal=INT true");
+    private static final boolean HAS_GNU_ENV = HostRequirements.succeeds("env --default-signal=INT true");
 
     private final Process process;
     private final Path out;
     private final Path err;
     private Duration announcedTime = Duration.ZERO;
-private long outputBytes;
+    private long outputBytes;
     private long lastOutputNs = System.nanoTime();
 
     private FizeauProcess(Process process, Path out, Path err) {
@@ -116,13 +116,13 @@ private long outputBytes;
         if (bytes != outputBytes) {
             outputBytes = bytes;
             lastOutputNs = System.nanoTime();
-Matcher longFork = LONG_FORK.matcher(err());
-announcedTime = Duration.ofMinutes(longFork.find() ? Integer.parseInt(longFork.group(1)) : 0);
-}
+            Matcher longFork = LONG_FORK.matcher(err());
+            announcedTime = Duration.ofMinutes(longFork.find() ? Integer.parseInt(longFork.group(1)) : 0);
+        }
         assertThat(Duration.ofNanos(System.nanoTime() - lastOutputNs))
                 .as(() -> "the time without output after: " + out() + err())
                 .isLessThan(MAX_SILENCE.plus(announcedTime));
-}
+    }
 
     public String out() {
         return text(out);

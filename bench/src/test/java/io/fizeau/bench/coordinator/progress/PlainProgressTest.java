@@ -1,6 +1,4 @@
 package io.fizeau.bench.coordinator.progress;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlainProgressTest {
     private static final PlannedRow ROW = new PlannedRow("a.B.one", Map.of(), "a", "one", 2);
@@ -36,17 +36,20 @@ class PlainProgressTest {
         assertThat(log.toString(UTF_8).lines())
                 .hasSize(2)
                 .allMatch(line -> line.contains(" left] ") && line.contains("control of " + ROW.name()));
-}
+    }
 
-@ParameterizedTest
-@CsvSource({"20, 0", "300, 1"})
-void shouldAnnounceOnlyALongFork(int seconds, int lineCount) {
-ByteArrayOutputStream log = new ByteArrayOutputStream();
-Schedule schedule = new Schedule(List.of(List.of(ROW)), 2, 1, Map.of(ROW, Duration.ofSeconds(seconds)), Set.of(), Set.of(), Map.of());
-EtaEstimator eta = new EtaEstimator(schedule, any -> Duration.ZERO, ExtraWork.NONE, () -> nowNs);
+    @ParameterizedTest
+    @CsvSource({"20, 0", "300, 1"})
+    void shouldAnnounceOnlyALongFork(int seconds, int lineCount) {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        Schedule schedule = new Schedule(
+                List.of(List.of(ROW)), 2, 1, Map.of(ROW, Duration.ofSeconds(seconds)), Set.of(), Set.of(), Map.of());
+        EtaEstimator eta = new EtaEstimator(schedule, any -> Duration.ZERO, ExtraWork.NONE, () -> nowNs);
 
-new PlainProgress(new PrintStream(log, true, UTF_8), eta, () -> nowNs).onForksStart(List.of(ROW));
+        new PlainProgress(new PrintStream(log, true, UTF_8), eta, () -> nowNs).onForksStart(List.of(ROW));
 
-assertThat(log.toString(UTF_8).lines()).hasSize(lineCount).allMatch(line -> line.endsWith(": a, about 5 min ..."));
-}
+        assertThat(log.toString(UTF_8).lines())
+                .hasSize(lineCount)
+                .allMatch(line -> line.endsWith(": a, about 5 min ..."));
+    }
 }
