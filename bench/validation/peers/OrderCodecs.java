@@ -100,17 +100,20 @@ final class OrderCodecs {
     private static final class FixedOffsets implements Codec {
         private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
+        /** Not a constant, because a message may start anywhere in a buffer. SBE's flyweights have such a field too. */
+        private int start;
+
         @Override
         public int encode(Order order, UnsafeBuffer target) {
-            target.putLong(0, order.id, ORDER);
-            target.putLong(8, order.timeNs, ORDER);
-            target.putLong(16, pack(order.symbol), ORDER);
-            target.putLong(24, order.price, ORDER);
-            target.putInt(32, order.account, ORDER);
-            target.putInt(36, order.quantity, ORDER);
-            target.putShort(40, (short) (order.buy ? 1 : 0), ORDER);
-            target.putShort(42, (short) order.fills.size(), ORDER);
-            int offset = 44;
+            target.putLong(start, order.id, ORDER);
+            target.putLong(start + 8, order.timeNs, ORDER);
+            target.putLong(start + 16, pack(order.symbol), ORDER);
+            target.putLong(start + 24, order.price, ORDER);
+            target.putInt(start + 32, order.account, ORDER);
+            target.putInt(start + 36, order.quantity, ORDER);
+            target.putShort(start + 40, (short) (order.buy ? 1 : 0), ORDER);
+            target.putShort(start + 42, (short) order.fills.size(), ORDER);
+            int offset = start + 44;
             for (int i = 0; i < order.fills.size(); i++, offset += 28) {
                 Fill fill = order.fills.get(i);
                 target.putLong(offset, fill.id, ORDER);
@@ -118,14 +121,14 @@ final class OrderCodecs {
                 target.putLong(offset + 16, fill.price, ORDER);
                 target.putInt(offset + 24, fill.quantity, ORDER);
             }
-            return offset;
+            return offset - start;
         }
 
         @Override
         public long decode(UnsafeBuffer source, int length) {
-            long sum = source.getLong(0, ORDER) + source.getLong(8, ORDER) + source.getLong(16, ORDER);
-            sum += source.getLong(24, ORDER) + source.getInt(32, ORDER) + source.getInt(36, ORDER) + source.getShort(40, ORDER);
-            for (int count = source.getShort(42, ORDER), offset = 44; count > 0; count--, offset += 28) {
+            long sum = source.getLong(start, ORDER) + source.getLong(start + 8, ORDER) + source.getLong(start + 16, ORDER);
+            sum += source.getLong(start + 24, ORDER) + source.getInt(start + 32, ORDER) + source.getInt(start + 36, ORDER) + source.getShort(start + 40, ORDER);
+            for (int count = source.getShort(start + 42, ORDER), offset = start + 44; count > 0; count--, offset += 28) {
                 sum += source.getLong(offset, ORDER) + source.getLong(offset + 8, ORDER);
                 sum += source.getLong(offset + 16, ORDER) + source.getInt(offset + 24, ORDER);
             }

@@ -114,7 +114,7 @@ final class CapturedBlackout {
                 segments.add(new Segment(arrivalMs, start, start + packet.payloadBytes()));
             } else if (termBytes > 0 && header.getShort(6) == AERON_DATA) {
                 long termStart = (header.getInt(20) - header(responses.get(0)).getInt(20)) * termBytes;
-                long end = header.getInt(8) + packet.payloadBytes();
+                long end = (long) header.getInt(8) + packet.payloadBytes();
                 // Padding fills the rest of a term that has no room for another frame.
                 segments.add(new Segment(
                         arrivalMs,
