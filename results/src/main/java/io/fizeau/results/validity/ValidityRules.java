@@ -415,6 +415,12 @@ final class ValidityRules {
     }
 
     private static Stream<Finding> checkWarmUp(final Run run, final Row row) {
+        if (row.forks().stream()
+                .flatMap(fork -> fork.entry().findings().stream())
+                .map(FindingKind::of)
+                .anyMatch(FindingKind.TOO_SHORT::equals)) {
+            return Stream.empty(); // that finding names the warm-up that the row needs
+        }
         final String advice = Advice.LONGER_WARM_UP.text(run);
         if (WarmUpMetrics.isDrifting(row.successfulForks())) {
             return Stream.of(Finding.warning(

@@ -93,8 +93,7 @@ record RowNotes(
         return unmet.stream()
                 .reduce(IterationTimes::atLeast)
                 .map(needed -> unmet.size() + " of " + NumberFormats.pluralize(rows.size(), "row")
-                        + " may get no verdict: congestion control needs JMH's " + needed.options()
-                        + " on this path, or the default times.")
+                        + " may be too short for congestion control to reach a steady state: " + needed.advice() + '.')
                 .stream()
                 .toList();
     }

@@ -110,7 +110,7 @@ class LinkRunIT {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             JsonNode findings = manifest().get("forks").get(0).get("findings");
             assertThat(findings.findValuesAsText("kind")).contains("TOO_SHORT");
-            assertThat(findings.toString()).containsPattern("needs JMH's -w \\d+s");
+            assertThat(findings.toString()).containsPattern("use '-- -w \\d+s");
         }
     }
 

@@ -45,7 +45,7 @@ class FlowTimesTest {
     void shouldNameTheTimesThatARowLacks(String suite, String link, String needed) {
         assertThat(plan(suite, "tcp-nio", link, "-p", "congestion=bbr", "-w", "5s")
                         .notes())
-                .anyMatch(note -> note.contains("needs JMH's " + needed + " on this path"));
+                .anyMatch(note -> note.contains("use '-- " + needed + "'"));
         String[] enough = ("-p congestion=bbr " + needed).split(" ", -1);
         assertThat(plan(suite, "tcp-nio", link, enough).notes()).isEmpty();
     }

@@ -34,7 +34,7 @@ public final class QuicTransport extends LoopTransport {
             1,
             1,
             128,
-            "the number of independent streams that messages or batches take in turn; ordered=true uses only one; must match the peer");
+            "the number of independent streams for messages or batches; ordered=true uses only one; must match the peer");
     private static final Option<Duration> LIVENESS =
             StandardOptions.liveness(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofHours(1));
 
