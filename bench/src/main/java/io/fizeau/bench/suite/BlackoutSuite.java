@@ -1,6 +1,8 @@
 package io.fizeau.bench.suite;
 
 import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -27,6 +29,7 @@ final class BlackoutSuite extends Suite {
             Duration.ofSeconds(10),
             "how long the link drops all packets");
 
+    private static final double MS_PER_SECOND = 1e3;
     private static final Duration MIN_LEAD_TIME = Duration.ofMillis(200);
 
     /** Slow start takes up to half of these, and the rest show the normal latency. */
@@ -61,7 +64,14 @@ final class BlackoutSuite extends Suite {
     @Override
     public void validate(final RowRequest row) {
         super.validate(row);
-        blackout(row.params());
+        final long blackoutMs = blackout(row.params()).toMillis();
+        final double ratePerSecond = OpenLoopParams.of(row.params()).arrivals().ratePerSecond();
+        if (row.params().containsKey("rate") && ratePerSecond * blackoutMs < MS_PER_SECOND) {
+            throw TransportException.badRequest(
+                    "a blackout of " + blackoutMs + " ms can fall between two messages at rate="
+                            + row.params().get("rate") + ": offer at least "
+                            + (long) Math.ceil(MS_PER_SECOND / blackoutMs) + " msg/s, or lengthen the blackout");
+        }
     }
 
     private static Duration blackout(final Map<String, String> params) {

@@ -70,8 +70,8 @@ public enum Counter {
     WINDOW_STALLS("socket:windowStalls.norm", "#/op"),
     /** The RTT of the path with empty queues: configured, probed, stated, or else the minimum that the connection has seen. */
     RTT("link:rtt", "ns"),
-    /** The packets that the link lost regardless of its load. */
-    LINK_DROPS("link:drops.norm", "#/op"),
+    /** See {@link LinkLoad#DROPS}. */
+    LINK_DROPS(LinkLoad.DROPS),
     /** The packets that found the link's queue full. */
     QUEUE_DROPS("link:queueDrops.norm", "#/op"),
     /** The packets that a real network lost, for any reason. It is inferred from the retransmissions. */

@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Intervention;
@@ -52,7 +53,15 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
     /** A mean has the cause of the median, unless slow messages make up much of it, or loss raises it notably. */
     private static Diagnosis ofMean(final Row row, final Evidence median) {
         final double medianNs = median.get(Counter.MEDIAN_LATENCY);
-        final double meanNs = RowMetrics.value(row, Metrics.MEAN).value();
+        final MetricValue mean = RowMetrics.value(row, Metrics.MEAN);
+        final double meanNs = mean.value();
+        // Without retransmissions, each lost message counts as the deadline.
+        if (mean.isLowerBound()
+                && median.load() == Load.SUSTAINED
+                && median.pathDrops() > 0
+                && !(median.get(Counter.RETRANSMISSIONS) > 0)) {
+            return new Diagnosis(Bottleneck.LOSS, CommonRules.lossText(median));
+        }
         if (!(meanNs >= MIN_MEAN_OVER_MEDIAN * medianNs)) {
             return of(median);
         }

@@ -115,8 +115,7 @@ final class LatencyRules {
         return Diagnosis.when(
                 row.get(Counter.LATE_TRANSFERS) > LinkLoad.MAX_LATE_TRANSFERS,
                 Bottleneck.HARNESS,
-                "the link emulator adds over 10% to the transfer time of " + row.text(Counter.LATE_TRANSFERS)
-                        + " of the bytes");
+                "the link emulator adds over 10% to the transfer time of most bursts");
     }
 
     private static Optional<Diagnosis> linkRate(final Evidence row) {

@@ -14,8 +14,11 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** The fraction of the time in which the emulator's thread had packets to forward. */
     public static final Metric RELAY_BUSY = Metrics.fraction("link:relayBusy");
 
-    /** The fraction of the bytes to whose modelled transfer time the emulator added over 10%; absent without a delay. */
+    /** The fraction of the bytes to whose modelled transfer time the emulator added over 10%, or that among the largest messages if it is higher; absent without a delay. */
     public static final Metric LATE_TRANSFERS = Metrics.fraction("link:lateTransfers");
+
+    /** The packets per message that the emulated link lost regardless of its load. */
+    public static final Metric DROPS = Metric.descriptive("link:drops.norm", "#/op");
 
     /** The fraction of its rate that the busier direction used; absent if the rate is unlimited or uncertain. */
     public static final Metric UTILIZATION = Metrics.fraction("link:utilization");

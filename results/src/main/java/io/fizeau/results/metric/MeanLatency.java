@@ -4,7 +4,7 @@ import io.fizeau.results.run.ForkResult;
 import java.util.List;
 
 /** The mean latency of a suite's messages, in nanoseconds: the response time of an open loop, otherwise the RTT. Immutable. */
-record MeanLatency(boolean isOpenLoop) implements ForkMetric {
+record MeanLatency(boolean isOpenLoop, boolean hasRandomLoss) implements ForkMetric {
     @Override
     public double applyAsDouble(final ForkResult fork) {
         return ForkMetrics.mergedSecondary(fork, isOpenLoop ? "response" : "service");
@@ -12,7 +12,13 @@ record MeanLatency(boolean isOpenLoop) implements ForkMetric {
 
     @Override
     public Uncertainty uncertainty(final List<ForkResult> forks) {
-        return isOpenLoop && StallRule.determinesMean(forks, this) ? Uncertainty.HOST_STALLS : Uncertainty.NONE;
+        if (isOpenLoop && StallRule.determinesMean(forks, this)) {
+            return Uncertainty.HOST_STALLS;
+        }
+        final long losslessCount = forks.stream()
+                .filter(fork -> LinkLoad.of(fork).get(LinkLoad.DROPS) == 0)
+                .count();
+        return hasRandomLoss && 2 * losslessCount > forks.size() ? Uncertainty.FEW_LOSSES : Uncertainty.NONE;
     }
 
     @Override

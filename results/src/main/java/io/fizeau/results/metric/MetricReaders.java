@@ -38,7 +38,10 @@ public final class MetricReaders {
         }
         return switch (id) {
             case "mean" ->
-                row.suite().isPresent() ? new MeanLatency(OpenLoopMetrics.isOpenLoop(row)) : ForkMetrics::sampledMeanNs;
+                row.suite().isPresent()
+                        ? new MeanLatency(
+                                OpenLoopMetrics.isOpenLoop(row), row.link().hasRandomLoss())
+                        : ForkMetrics::sampledMeanNs;
             case "pooled.median" -> MetricReaders::pooledMedianNs;
             case "time" -> ForkMetrics::timeNs;
             case "throughput" -> fork -> ratePerSecond(row, fork);

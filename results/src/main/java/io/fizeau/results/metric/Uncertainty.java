@@ -6,6 +6,8 @@ public enum Uncertainty {
     NONE(""),
     /** The value is noisy, but its confidence interval includes that noise. */
     FEW_EPISODES("fewer than ten messages or episodes lie beyond it"),
+    /** A mean under random loss lacks the recoveries that it is compared for. */
+    FEW_LOSSES("most forks met no loss, so they need a longer --duration"),
     /** The value is that of the slowest fork, because the others cannot be merged with it. */
     UNUSABLE_LOG("a histogram log is missing or corrupt"),
     /** See {@link StallRule}. */
@@ -28,6 +30,6 @@ public enum Uncertainty {
 
     /** Returns whether the value may be too high, however many rounds run. */
     public boolean isBias() {
-        return this != NONE && this != FEW_EPISODES;
+        return this != NONE && this != FEW_EPISODES && this != FEW_LOSSES;
     }
 }

@@ -1,6 +1,9 @@
 package io.fizeau.results.run;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One fork of a row and its results.
@@ -11,6 +14,13 @@ import java.util.Optional;
  * @param latencies the recorded histograms; available only in a run folder.
  */
 public record ForkResult(ForkEntry entry, Optional<JmhResult> result, int indexInResult, RecordedLatencies latencies) {
+    /** A transport's own threads receive if it has any, or else the receivers of an open loop, or else the benchmark's thread. */
+    private static final List<Note> CLIENT_WAIT_NOTES =
+            List.of(Notes.CLIENT_TRANSPORT_WAITS, Notes.CLIENT_RECEIVERS_WAIT, Notes.WAITS.client());
+
+    /** The note of a server that is not Fizeau's. */
+    private static final String UNKNOWN_WAITS = "unknown";
+
     /** Creates a fork without histogram logs. */
     public ForkResult(final ForkEntry entry, final Optional<JmhResult> result, final int indexInResult) {
         this(entry, result, indexInResult, RecordedLatencies.NONE);
@@ -26,6 +36,19 @@ public record ForkResult(ForkEntry entry, Optional<JmhResult> result, int indexI
      */
     public String note(final Note note) {
         return entry.notes().getOrDefault(note, "");
+    }
+
+    /** Returns how the receiving threads waited for messages, as client/server if the two differ; empty if that is unknown. */
+    public String waitStrategy() {
+        final String client = CLIENT_WAIT_NOTES.stream()
+                .map(this::note)
+                .filter(note -> !note.isEmpty())
+                .findFirst()
+                .orElse("");
+        return Stream.of(client, note(Notes.WAITS.server()))
+                .filter(note -> !note.isEmpty() && !note.equals(UNKNOWN_WAITS))
+                .distinct()
+                .collect(Collectors.joining("/"));
     }
 
     /** Returns all samples of the primary result; empty if JMH wrote no histograms. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * A benchmark with one set of parameters and all its forks.
@@ -30,6 +31,15 @@ public record Row(RowKey key, List<ForkResult> forks, Optional<SuiteDescriptor> 
     public LinkParameter link() {
         final String impairment = key.param(LinkParameter.NAME);
         return new LinkParameter(impairment.isEmpty() || impairment.equals(SuiteDescriptor.NONE) ? path : impairment);
+    }
+
+    /** Returns the distinct {@linkplain ForkResult#waitStrategy wait strategies} of the forks; empty if none reported one. */
+    public String waitStrategy() {
+        return successfulForks().stream()
+                .map(ForkResult::waitStrategy)
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(", "));
     }
 
     /** Returns the successful forks in execution order. */

@@ -174,7 +174,7 @@ final class RunRecords {
                 textOrNull(row.mode()),
                 textOrNull(key.variant()),
                 textOrNull(key.transport()),
-                run.transport(key).map(ManifestTransport::waitStrategy).orElse(null),
+                textOrNull(row.waitStrategy()),
                 roundedOrNull(key.messageBytes()),
                 finiteOrNull(key.number("rate")),
                 textOrNull(key.param("impair")),

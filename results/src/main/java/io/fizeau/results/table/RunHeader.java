@@ -217,9 +217,9 @@ final class RunHeader {
         final Map<String, Set<String>> suites = new TreeMap<>();
         for (final Row row : run.rows()) {
             for (final ForkResult fork : row.successfulForks()) {
-                if (!WaitColumn.ofFork(fork).isEmpty()) {
+                if (!fork.waitStrategy().isEmpty()) {
                     waits.computeIfAbsent(affinity(fork), any -> new TreeSet<>())
-                            .add(WaitColumn.ofFork(fork));
+                            .add(fork.waitStrategy());
                     suites.computeIfAbsent(affinity(fork), any -> new TreeSet<>())
                             .add(row.suite()
                                     .map(SuiteDescriptor::label)

@@ -11,7 +11,6 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.Manifest;
-import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.suite.Metric;
@@ -153,11 +152,7 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                 .with("scenario", scenario.title())
                 .with("compared", scenario.comparedParameter())
                 .with("variant", member.name())
-                .with(
-                        "wait_strategy",
-                        run.transport(member.key())
-                                .map(ManifestTransport::waitStrategy)
-                                .orElse(""))
+                .with("wait_strategy", member.row().waitStrategy())
                 .with("metric", metric.id())
                 .with("primary", scenario.primaryMetrics().contains(metric))
                 .with("unit", metric.unit())

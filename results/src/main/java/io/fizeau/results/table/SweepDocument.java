@@ -9,6 +9,7 @@ import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -263,6 +264,11 @@ final class SweepDocument {
         for (final SweepCurve curve : curves) {
             final String name = curve.name() + ", " + curve.scenario();
             curve.setupValidity().reasons().forEach(reason -> notes.add(name + ": INVALID: " + reason));
+            curve.points().stream()
+                    .flatMap(point -> point.validity().findings().stream())
+                    .filter(finding -> finding.kind().name().equals(ForkFinding.WAIT_CHANGED))
+                    .findFirst()
+                    .ifPresent(finding -> notes.add(name + ": " + finding.text()));
             for (final SweepPoint point : curve.points()) {
                 point.validity().findings().stream()
                         .filter(finding -> finding.invalidates()

@@ -8,7 +8,6 @@ import io.fizeau.results.document.Fields;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkParameter;
-import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
@@ -193,7 +192,11 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                                 .filter(key.params()::containsKey)
                                 .map(name -> name + '=' + key.param(name))
                                 .collect(Collectors.joining(" "))),
-                run.transport(key).map(ManifestTransport::waitStrategy).orElse(""),
+                rows.stream()
+                        .map(Row::waitStrategy)
+                        .filter(text -> !text.isEmpty())
+                        .distinct()
+                        .collect(Collectors.joining(", ")),
                 brackets,
                 rows.stream().map(row -> point(run, row)).toList(),
                 new Validity(rows.stream()

@@ -10,7 +10,7 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,8 +52,9 @@ final class LinkRules {
                     overrunCount,
                     emulatedForks.size()));
         }
-        final boolean isLatency =
-                row.suite().filter(SuiteDescriptor::messageLatency).isPresent();
+        final boolean isLatency = row.suite()
+                .filter(suite -> suite.messageLatency() || suite.metrics().contains(Metrics.P99))
+                .isPresent();
         slowEmulator(
                         emulatedForks,
                         LinkLoad::isRelayLimited,

@@ -143,6 +143,35 @@ class RandomLossTest {
         assertThat(execute("show", run.write()).out().contains("~")).isEqualTo(isUncertain);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0, ~2.30 ms", "0.004, 0, ' 2.30 ms'", "0.004, 40, >=2.30 ms"})
+    void shouldDoubtAMeanWithoutLossesAndBlameLostMessages(double drops, double lost, String mean) {
+        RunFolderBuilder run = new RunFolderBuilder(folder).transport("udp", "spinning");
+        Map<String, Double> metrics = Map.of(
+                "response",
+                2.3e6,
+                "response:p50",
+                2.2e6,
+                "link:rtt",
+                2e6,
+                "link:drops.norm",
+                drops,
+                "messages:scheduled",
+                1e4,
+                "messages:accepted",
+                1e4,
+                "messages:onTime",
+                1e4 - lost,
+                "messages:lost",
+                lost);
+        run.overLink(
+                0, "OpenLoopBenchmark.offered", Map.of("transport", "udp", "impair", "loss=0.2%:delay=1ms"), metrics);
+
+        String table = execute("show", run.write()).out();
+        assertThat(table).contains(mean);
+        assertThat(table.contains("  loss")).as(table).isEqualTo(lost > 0);
+    }
+
     private Path write(Path location, double lossPercent, boolean isEmulated) throws IOException {
         RunFolderBuilder run = new RunFolderBuilder(location);
         run.manifest().put("label", location.getFileName().toString());

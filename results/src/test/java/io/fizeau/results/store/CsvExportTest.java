@@ -81,9 +81,9 @@ class CsvExportTest {
         assertThat(out.resolve("rows.csv"))
                 .content()
                 .contains("csv,0,RoundTripBenchmark.closed,io.fizeau.bench.suite.RoundTripBenchmark.closed,"
-                        + "sample,,tcp-nio,spinning,32,,,\"{\"\"messageBytes\"\":\"\"32\"\",\"\"transport\"\":\"\"tcp-nio\"\"}\","
+                        + "sample,,tcp-nio,,32,,,\"{\"\"messageBytes\"\":\"\"32\"\",\"\"transport\"\":\"\"tcp-nio\"\"}\","
                         + "3,1,true,,\"1 of 4 forks failed: it \"\"broke\"\",\nbadly\"")
-                .contains(",OpenLoopBenchmark.offered,", ",tcp-nio,spinning,32,10000,,");
+                .contains(",OpenLoopBenchmark.offered,", ",tcp-nio,,32,10000,,");
         assertThat(out.resolve("forks.csv"))
                 .content()
                 .contains(

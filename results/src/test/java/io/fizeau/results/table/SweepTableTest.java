@@ -46,7 +46,7 @@ class SweepTableTest {
         final String text = OutputFormat.TEXT.render(table(), true);
 
         assertThat(text).startsWith("test: LOOPBACK, latency vs. load, limit p99=100us\n");
-        assertThat(text).contains("tcp-nio, 32 B, spinning\n");
+        assertThat(text).contains("tcp-nio, 32 B\n");
         assertThat(text.lines().filter(line -> line.matches(" *(8000|11.31k|16k|32k) .*")))
                 .hasSize(4)
                 .satisfiesExactly(
@@ -179,7 +179,7 @@ class SweepTableTest {
                 .satisfiesExactly(
                         header -> assertThat(header).startsWith("label,complete,variant,transport"),
                         line -> assertThat(line)
-                                .startsWith("test,true,,tcp-nio,spinning,32,,")
+                                .startsWith("test,true,,tcp-nio,,32,,")
                                 .contains(",20000,60000,", ",1,0,0,pass,,8000,8300,FOUND"),
                         line -> assertThat(line)
                                 .contains(",16000,", ",0,1,0,fail,sent 61.0 % of the rate,8000,8300,FOUND"));

@@ -39,14 +39,11 @@ public record LinkReport(
     /** The detail that counts the packets that a full socket receive buffer dropped behind the link. */
     public static final String RECEIVER_OVERRUNS = "receiverOverruns";
 
-    /** The detail that counts the bytes that a relay has released, if the link has a delay. */
-    public static final String TRANSFERRED_BYTES = "transferredBytes";
+    /** The detail with the {@link TransferCounts} of a relay's reads. Late bytes waited too long in the kernel's queue. */
+    public static final String READS = "reads";
 
-    /** The detail that counts the bytes that waited too long in the kernel's queue, because the relay was busy. */
-    public static final String LATE_READ_BYTES = "lateReadBytes";
-
-    /** The detail that counts the bytes that the relay released too late, because it was busy or woke up late. */
-    public static final String LATE_RELEASE_BYTES = "lateReleaseBytes";
+    /** The detail with the {@link TransferCounts} of a relay's releases. Late bytes met a relay that was busy or woke up late. */
+    public static final String RELEASES = "releases";
 
     /** The most that the emulator may add to a delay or a transfer time, as a fraction of it. */
     public static final double DELAY_TOLERANCE = 0.10;

@@ -1,9 +1,11 @@
 package io.fizeau.bench.coordinator.plan;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
@@ -31,7 +33,8 @@ class FlowTimesTest {
         "competing, " + DEEP_QUEUE + ", 200",
         "competing, delay=2ms:rate=20mbit:queue=320k, 60",
         "throughput, " + HEAVY_LOSS + ", 30",
-        "throughput, loss=10%:delay=1ms, 30"
+        "throughput, loss=10%:delay=1ms, 30",
+        "throughput, corrupt=10%:delay=1ms, 30"
     })
     void shouldWarmUpLongerUnlessTheFlowIsTcpWithCubic(String suite, String link, long minSeconds) {
         assertThat(warmUpSeconds(plan(suite, "tcp-nio", link))).isLessThan(minSeconds / 2);
@@ -76,6 +79,17 @@ class FlowTimesTest {
 
         assertThat(step.fixedTimes(TransportSuites.OPEN_LOOP))
                 .isEqualTo(new IterationTimes(Duration.ofSeconds(8), Duration.ofSeconds(2)));
+    }
+
+    @Test
+    void shouldRejectABlackoutThatCanMissEveryMessage() {
+        Experiment experiment =
+                Experiment.ofSuites().with(SUITES, List.of("blackout")).withJmh(List.of("-p", "blackout=50ms"));
+
+        assertThat(Plans.plan(experiment.with(RATES, List.of("20")), Plans.HOST).rows())
+                .isNotEmpty();
+        assertThatThrownBy(() -> Plans.plan(experiment.with(RATES, List.of("2")), Plans.HOST))
+                .hasMessageContaining("offer at least 20 msg/s");
     }
 
     private static long warmUpSeconds(SuitePlan plan) {

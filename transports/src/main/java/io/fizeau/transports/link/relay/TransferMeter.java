@@ -1,6 +1,7 @@
 package io.fizeau.transports.link.relay;
 
 import io.fizeau.transports.link.LinkReport;
+import io.fizeau.transports.link.TransferCounts;
 import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.List;
@@ -19,6 +20,8 @@ import java.util.Map;
 final class TransferMeter {
     private final List<ImpairedPath> paths;
     private final long delayNs;
+    private final TransferCounts reads = new TransferCounts();
+    private final TransferCounts releases = new TransferCounts();
 
     // The counters of each path at the end of the last busy period.
     private final long[] lastAdmittedBytes;
@@ -27,9 +30,6 @@ final class TransferMeter {
     private boolean isBusy;
     private long startNs;
     private long nextReleaseNs = Long.MAX_VALUE;
-    private long transferredBytes;
-    private long lateReadBytes;
-    private long lateReleaseBytes;
 
     /** Creates a meter for paths that have not yet had a packet. */
     TransferMeter(final Impairment impairment, final List<ImpairedPath> paths) {
@@ -71,16 +71,12 @@ final class TransferMeter {
         }
         final long backlogNs = Math.max(0, endNs - startNs - serialisationNs);
         final double toleranceNs = LinkReport.DELAY_TOLERANCE * (delayNs + serialisationNs);
-        transferredBytes += releasedBytes;
-        lateReadBytes += backlogNs > toleranceNs ? admittedBytes : 0;
-        lateReleaseBytes += wakeUpErrorNs + backlogNs > toleranceNs ? releasedBytes : 0;
+        reads.add(admittedBytes, backlogNs > toleranceNs);
+        releases.add(releasedBytes, wakeUpErrorNs + backlogNs > toleranceNs);
     }
 
     /** Returns the counters of the finished busy periods, as details of a {@link LinkReport}. */
     Map<String, String> counters() {
-        return Map.of(
-                LinkReport.TRANSFERRED_BYTES, Long.toString(transferredBytes),
-                LinkReport.LATE_READ_BYTES, Long.toString(lateReadBytes),
-                LinkReport.LATE_RELEASE_BYTES, Long.toString(lateReleaseBytes));
+        return Map.of(LinkReport.READS, reads.text(), LinkReport.RELEASES, releases.text());
     }
 }

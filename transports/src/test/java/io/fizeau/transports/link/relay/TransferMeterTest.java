@@ -2,11 +2,10 @@ package io.fizeau.transports.link.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.transports.link.LinkReport;
+import io.fizeau.transports.link.TransferCounts;
 import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.Impairment;
 import java.util.List;
-import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,11 +54,9 @@ class TransferMeterTest {
         double modelledNs = impairment.toServer().delayNs()
                 + (bitsPerSecond == 0 ? 0 : 8e9 * packets * PACKET_BYTES / bitsPerSecond);
         assertThat(nowNs > 1.1 * modelledNs).isEqualTo(isLate);
-        Map<String, String> counters = meter.counters();
-        assertThat(counters).containsEntry(LinkReport.TRANSFERRED_BYTES, "" + packets * PACKET_BYTES);
-        assertThat(Math.max(
-                        Long.parseLong(counters.get(LinkReport.LATE_READ_BYTES)),
-                        Long.parseLong(counters.get(LinkReport.LATE_RELEASE_BYTES))))
-                .isEqualTo(isLate ? packets * PACKET_BYTES : 0);
+        assertThat(meter.counters().values().stream()
+                        .mapToDouble(text -> TransferCounts.parse(text).lateFractionSince(new TransferCounts(), 1))
+                        .max())
+                .hasValue(isLate ? 1 : 0);
     }
 }
