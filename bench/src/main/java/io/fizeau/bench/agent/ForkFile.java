@@ -16,7 +16,7 @@ public enum ForkFile {
     SETTINGS,
     /** The Unix domain socket of the {@link SliceChannel}. */
     SOCKET,
-    /** The output of {@link BenchmarkListMain} as Java properties, or JMH's result in JSON. */
+    /** The output of {@link BenchmarkListMain} or {@link BriefRunMain} as Java properties, or JMH's result in JSON. */
     RESULT,
     /** The output of {@link ProfileWindow}, as Java properties. */
     WINDOW,

@@ -54,28 +54,7 @@ public final class JmhMain {
         final Properties settings = ForkFile.SETTINGS.read(directory);
         final int slicesPerIteration = Integer.parseInt(settings.getProperty(SLICES_PER_ITERATION, "0"));
         try {
-            final ChainedOptionsBuilder options = new OptionsBuilder()
-                    .parent(new CommandLineOptions(
-                            ForkFile.list(settings, ARGUMENT).toArray(new String[0])))
-                    .jvmArgsPrepend()
-                    .jvmArgs(ForkFile.list(settings, JVM_OPTION).toArray(new String[0]))
-                    .jvmArgsAppend()
-                    .forks(slicesPerIteration > 0 ? 0 : 1)
-                    .warmupForks(0)
-                    .shouldFailOnError(true);
-            for (final String key : settings.stringPropertyNames()) {
-                if (key.startsWith(PARAM)) {
-                    options.param(key.substring(PARAM.length()), settings.getProperty(key));
-                }
-            }
-            // Formatting the score of each slice would keep the compilers busy, and change the profiles of the JDK's
-            // code.
-            final VerboseMode verbosity = slicesPerIteration > 0 ? VerboseMode.SILENT : VerboseMode.NORMAL;
-            final RunResult result = new Runner(
-                            options.build(), OutputFormatFactory.createFormatInstance(System.out, verbosity))
-                    .run()
-                    .iterator()
-                    .next();
+            final RunResult result = run(settings, slicesPerIteration == 0);
             ResultFormatFactory.getInstance(
                             ResultFormatType.JSON, ForkFile.RESULT.in(directory).toString())
                     .writeOut(List.of(
@@ -88,6 +67,39 @@ public final class JmhMain {
             System.exit(1);
         }
         System.exit(0); // the benchmark may have left threads running
+    }
+
+    /** Runs a benchmark in this JVM for {@link BriefRunMain}, and returns the cause of its failure; empty if there is none. */
+    public static String runEmbedded(final Properties settings) {
+        try {
+            run(settings, false);
+            return "";
+        } catch (final RunnerException | CommandLineOptionException | RuntimeException | LinkageError e) {
+            return describe(rootCause(e));
+        }
+    }
+
+    private static RunResult run(final Properties settings, final boolean startsFork)
+            throws RunnerException, CommandLineOptionException {
+        final ChainedOptionsBuilder options = new OptionsBuilder()
+                .parent(new CommandLineOptions(ForkFile.list(settings, ARGUMENT).toArray(new String[0])))
+                .jvmArgsPrepend()
+                .jvmArgs(ForkFile.list(settings, JVM_OPTION).toArray(new String[0]))
+                .jvmArgsAppend()
+                .forks(startsFork ? 1 : 0)
+                .warmupForks(0)
+                .shouldFailOnError(true);
+        for (final String key : settings.stringPropertyNames()) {
+            if (key.startsWith(PARAM)) {
+                options.param(key.substring(PARAM.length()), settings.getProperty(key));
+            }
+        }
+        // Formatting the score of each slice would keep the compilers busy, and change the profiles of the JDK's code.
+        final VerboseMode verbosity = startsFork ? VerboseMode.NORMAL : VerboseMode.SILENT;
+        return new Runner(options.build(), OutputFormatFactory.createFormatInstance(System.out, verbosity))
+                .run()
+                .iterator()
+                .next();
     }
 
     /** JMH wraps a benchmark's exception several times, partly as a suppressed exception. */

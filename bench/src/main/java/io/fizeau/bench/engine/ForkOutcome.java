@@ -77,11 +77,6 @@ public record ForkOutcome(
         return isOk() && !hasViolation();
     }
 
-    /** Returns whether the fork is sound, and ran only code that all variants share. */
-    boolean ranUnchangedCode() {
-        return isSound() && notes.containsKey(Notes.CODE_UNCHANGED);
-    }
-
     /** Returns the time during which at least one of the forks was running. */
     static Duration wallClockTime(final Collection<ForkOutcome> forks) {
         Duration elapsedTime = Duration.ZERO;

@@ -14,6 +14,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -49,11 +51,6 @@ final class ScenarioRunner implements AutoCloseable {
     private long forkMemoryBytes = MIN_FORK_MEMORY_BYTES;
     private Duration controlTime = Duration.ZERO;
 
-    /** The receiver of outcomes, in the order of the forks' indexes. */
-    interface ForkOutcomeConsumer {
-        void accept(PlannedRow row, ForkOutcome outcome);
-    }
-
     /**
      * Creates the runner.
      *
@@ -88,202 +85,163 @@ final class ScenarioRunner implements AutoCloseable {
     }
 
     /**
-     * Runs one fork of each row, or fewer if the run is stopped.
+     * Runs one fork of each row, or fewer if the run is stopped. The rows for which no step keeps a fork run again.
      *
      * @param firstIndex the first fork's position in execution order.
+     * @param consumer receives the outcomes in the order of the forks' indexes.
      */
-    void run(final List<PlannedRow> rows, final int firstIndex, final int round, final ForkOutcomeConsumer consumer) {
-        final List<PlannedRow> slicedRows = new ArrayList<>(rows);
-        slicedRows.removeIf(row -> !schedule.slicedRows().contains(row) || unsliceableReasons.containsKey(row));
-        final List<PlannedRow> unslicedRows = new ArrayList<>(rows);
-        unslicedRows.removeAll(slicedRows);
-        final Set<PlannedRow> distortionSuspects = new HashSet<>();
-        final SliceControl control = new SliceControl();
-        int index = firstIndex + useSpareGroup(slicedRows, firstIndex, consumer);
-        boolean isLowOnMemory = false;
-        while (slicedRows.size() > 1 && !isStopped.getAsBoolean()) {
-            final Map<PlannedRow, ForkOutcome> lone =
-                    fitsTwoForks(slicedRows) ? runControl(slicedRows, index, round, round == 0) : new HashMap<>();
-            // The control has shown how much memory the forks need.
-            if (!fitsTwoForks(slicedRows) && lone.values().stream().allMatch(ForkOutcome::isSound)) {
-                isLowOnMemory = true;
+    void run(
+            final List<PlannedRow> rows,
+            final int firstIndex,
+            final int round,
+            final BiConsumer<PlannedRow, ForkOutcome> consumer) {
+        final ScenarioRound current = new ScenarioRound(rows, firstIndex, round, consumer);
+        useSpareGroup(current);
+        while (sliceableRows(current).size() > 1 && !isStopped.getAsBoolean()) {
+            final Optional<Attempt> attempt = attemptSlices(current, sliceableRows(current));
+            if (attempt.isEmpty()) {
                 break;
             }
-
-            progress.onForksStart(slicedRows);
-            final int suspensionCount = JobControl.awaitRunning();
-            final List<GroupMember> forks = runGroup(slicedRows, index, round, suspensionCount);
-            final boolean wasSuspended = suspensionCount != JobControl.suspensionCount();
-            if (wasSuspended) {
-                progress.onMessage("The run was suspended: repeating the forks that were running.");
-            } else if (forks.size() < slicedRows.size() && !isLowOnMemory && !isStopped.getAsBoolean()) {
-                progress.onMessage("Low memory: only " + forks.size() + " of " + slicedRows.size()
-                        + " forks run together, so the confidence intervals are wider.");
-                isLowOnMemory = true;
-            }
-            final Map<PlannedRow, ForkOutcome> usable =
-                    usableOutcomes(slicedRows, forks, wasSuspended, distortionSuspects, control);
-            // Unchanged code ends after this round, and needs only a rough score. If it goes on, the next round has the
-            // control.
-            if (round > 0
-                    || usable.isEmpty()
-                    || !ranUnchangedCode(lone)
-                    || !ranUnchangedCode(usable)
-                    || SliceControl.differGrossly(usable, lone)) {
-                if (!lone.isEmpty() && !usable.isEmpty()) {
-                    final List<PlannedRow> skippedRows = new ArrayList<>(slicedRows);
-                    skippedRows.removeAll(lone.keySet());
-                    lone.putAll(runControl(skippedRows, index + slicedRows.size(), round, false));
-                }
-                applyControl(control, lone, usable, slicedRows, index);
-            }
-            final Map<PlannedRow, ForkOutcome> kept = keep(usable, slicedRows, forks.size(), index);
-            kept.forEach(consumer::accept);
-            slicedRows.removeAll(kept.keySet());
-            index += kept.size();
-            slicedRows.stream().filter(unsliceableReasons::containsKey).forEach(unslicedRows::add);
-            slicedRows.removeAll(unslicedRows);
+            record(current, attempt.get());
         }
-        unslicedRows.addAll(0, slicedRows);
-        for (final PlannedRow row : unslicedRows) {
-            if (!isStopped.getAsBoolean()) {
-                final Optional<ForkOutcome> failure = control.unexplainedFailure(row);
-                final String reason = isLowOnMemory ? "too little memory for the whole group" : "";
-                consumer.accept(row, failure.isPresent() ? failure.get() : runUnsliced(row, index, round, reason));
-                index++;
-            }
+        runUnsliced(current);
+    }
+
+    private List<PlannedRow> sliceableRows(final ScenarioRound current) {
+        return current.pendingRows().stream()
+                .filter(row -> schedule.slicedRows().contains(row) && !unsliceableReasons.containsKey(row))
+                .toList();
+    }
+
+    /** Runs the control and one slice group of the rows; empty if no two of their forks fit into memory. */
+    private Optional<Attempt> attemptSlices(final ScenarioRound current, final List<PlannedRow> rows) {
+        final Map<PlannedRow, ForkOutcome> lone = fitsTwoForks(rows) ? runControl(current, rows) : Map.of();
+        // The control has shown how much memory the forks need.
+        if (!fitsTwoForks(rows) && lone.values().stream().allMatch(ForkOutcome::isSound)) {
+            current.markLowOnMemory();
+            return Optional.empty();
+        }
+        progress.onForksStart(rows);
+        final int suspensionCount = JobControl.awaitRunning();
+        final List<GroupMember> forks = runGroup(rows, current.nextIndex(), current.round(), suspensionCount);
+        Attempt attempt = Attempt.of(rows, forks);
+        if (suspensionCount != JobControl.suspensionCount()) {
+            attempt = repeatAfterSuspension(attempt, forks);
+        } else {
+            deferRowsWithoutMemory(current, attempt);
+            attempt = repeatIfDistorted(current, attempt);
+        }
+        return Optional.of(repeatIfControlDisagrees(current, attempt, lone));
+    }
+
+    /** Keeps only the failures that the suspension does not explain. */
+    private Attempt repeatAfterSuspension(final Attempt attempt, final List<GroupMember> forks) {
+        progress.onMessage("The run was suspended: repeating the forks that were running.");
+        return attempt.keeping((row, outcome) -> outcome.hasViolation()
+                || (failedRegardlessOfSlices(outcome)
+                        && forks.get(attempt.rows().indexOf(row)).hasExitedByItself()));
+    }
+
+    /** The rows that did not fit into the group form the next one. */
+    private void deferRowsWithoutMemory(final ScenarioRound current, final Attempt attempt) {
+        if (attempt.groupSize() < attempt.rows().size() && !current.isLowOnMemory() && !isStopped.getAsBoolean()) {
+            progress.onMessage("Low memory: only " + attempt.groupSize() + " of "
+                    + attempt.rows().size() + " forks run together, so the confidence intervals are wider.");
+            current.markLowOnMemory();
         }
     }
 
-    /**
-     * Returns the outcomes of a group that count. If the run was suspended or slices
-     * distorted a fork, the group is repeated, so that its forks remain paired. A fork that failed for any other reason counts.
-     */
-    private Map<PlannedRow, ForkOutcome> usableOutcomes(
-            final List<PlannedRow> rows,
-            final List<GroupMember> forks,
-            final boolean wasSuspended,
-            final Set<PlannedRow> distortionSuspects,
-            final SliceControl control) {
-        final Map<PlannedRow, ForkOutcome> distorted = new LinkedHashMap<>();
-        final List<ForkOutcome> outcomes =
-                forks.stream().map(GroupMember::outcome).toList();
-        final boolean[] isFailure = new boolean[forks.size()];
-        for (int i = 0; i < forks.size(); i++) {
-            final ForkOutcome outcome = outcomes.get(i);
-            final boolean isDueToSlicing = outcome.notes().containsKey(Notes.UNSLICED)
-                    || outcome.notes().containsKey(Notes.SLICE_DISTORTION);
-            isFailure[i] = outcome.hasViolation()
-                    || (!outcome.isOk()
-                            && !isDueToSlicing
-                            && (!wasSuspended || forks.get(i).hasExitedByItself()));
-            if (isDueToSlicing && !isFailure[i] && !wasSuspended && !isStopped.getAsBoolean()) {
-                distorted.put(rows.get(i), outcome);
-            }
+    /** If slices distorted a fork, the whole group is repeated, so that its forks remain paired. Other failures count. */
+    private Attempt repeatIfDistorted(final ScenarioRound current, final Attempt attempt) {
+        final Map<PlannedRow, ForkOutcome> distorted = attempt.keeping(
+                        (row, outcome) -> isDueToSlices(outcome) && !outcome.hasViolation())
+                .outcomes();
+        if (distorted.isEmpty() || isStopped.getAsBoolean()) {
+            return attempt;
         }
-        onDistortions(distorted, distortionSuspects, control);
-        final boolean mustRepeat = wasSuspended || !distorted.isEmpty();
-        final Map<PlannedRow, ForkOutcome> usable = new LinkedHashMap<>();
-        for (int i = 0; i < forks.size(); i++) {
-            if (!mustRepeat || isFailure[i]) {
-                usable.put(rows.get(i), outcomes.get(i));
-            }
+        onDistortions(current, distorted);
+        return attempt.keeping((row, outcome) -> outcome.hasViolation() || failedRegardlessOfSlices(outcome));
+    }
+
+    private static boolean isDueToSlices(final ForkOutcome outcome) {
+        return outcome.notes().containsKey(Notes.UNSLICED) || outcome.notes().containsKey(Notes.SLICE_DISTORTION);
+    }
+
+    private static boolean failedRegardlessOfSlices(final ForkOutcome outcome) {
+        return !outcome.isOk() && !isDueToSlices(outcome);
+    }
+
+    /** Drops the outcomes that lone forks contradict. A failed lone fork and a violation always count. */
+    private Attempt repeatIfControlDisagrees(
+            final ScenarioRound current, final Attempt attempt, final Map<PlannedRow, ForkOutcome> lone) {
+        final Map<PlannedRow, ForkOutcome> sliced = attempt.keeping(
+                        (row, outcome) -> lone.containsKey(row) && !outcome.hasViolation())
+                .outcomes();
+        if (sliced.isEmpty() || isStopped.getAsBoolean()) {
+            return attempt.withFailures(lone);
         }
-        return usable;
+        final SliceControl.Conclusion conclusion = current.control().add(sliced, lone);
+        Attempt remaining = attempt;
+        if (conclusion.mustRepeat()) {
+            setAside(attempt, conclusion, current.nextIndex());
+            remaining = attempt.keeping((row, outcome) -> !sliced.containsKey(row) && !outcome.isSound());
+        } else {
+            sliced.keySet().stream()
+                    .filter(row -> !conclusion.failures().containsKey(row))
+                    .forEach(confirmedRows::add);
+        }
+        final PlannedRow first = attempt.rows().get(0);
+        final boolean hasFailed = !sliced.values().stream().allMatch(ForkOutcome::isOk);
+        if (!conclusion.distortion().isEmpty()
+                && (hasFailed || !lengthenSlices(first, conclusion.distortion(), current.control()))) {
+            progress.onMessage(
+                    "Measuring " + first.scenarioLabel() + " without time slices: " + conclusion.distortion());
+            attempt.rows().forEach(row -> unsliceableReasons.put(row, conclusion.distortion()));
+        }
+        return remaining.withFailures(conclusion.failures()).withFailures(lone);
     }
 
     /** Numbers the forks of a group that count, and deletes the files of the others. */
-    private Map<PlannedRow, ForkOutcome> keep(
-            final Map<PlannedRow, ForkOutcome> usable,
-            final List<PlannedRow> rows,
-            final int groupSize,
-            final int firstIndex) {
-        final Map<Note, String> notes = groupSize > 1
+    private void record(final ScenarioRound current, final Attempt attempt) {
+        final int firstIndex = current.nextIndex();
+        final Map<Note, String> notes = attempt.groupSize() > 1
                 ? Map.of(Notes.SLICE_GROUP, Integer.toString(firstIndex))
                 : Map.of(Notes.UNSLICED, "too little memory for two forks");
         final Map<PlannedRow, ForkOutcome> kept = new LinkedHashMap<>();
-        for (int i = 0; i < rows.size(); i++) {
-            final ForkOutcome outcome = usable.get(rows.get(i));
+        for (int i = 0; i < attempt.rows().size(); i++) {
+            final PlannedRow row = attempt.rows().get(i);
+            final ForkOutcome outcome = attempt.outcomes().get(row);
             if (outcome == null) {
                 writer.discardFork(firstIndex + i);
             } else {
                 writer.renumberFork(firstIndex + i, firstIndex + kept.size());
-                kept.put(rows.get(i), outcome.withNotes(notes));
+                kept.put(row, outcome.withNotes(notes));
             }
         }
-        return kept;
+        kept.forEach(current::record);
     }
 
-    /**
-     * Runs a lone fork of each row that still needs its control, and keeps none of its files.
-     *
-     * @param mayEndEarly whether one fork with unchanged code suffices. It shows the time and the memory that all of them need.
-     */
-    private Map<PlannedRow, ForkOutcome> runControl(
-            final List<PlannedRow> rows, final int index, final int round, final boolean mayEndEarly) {
+    /** Runs a lone fork of each row that still needs its control, and keeps none of its files. */
+    private Map<PlannedRow, ForkOutcome> runControl(final ScenarioRound current, final List<PlannedRow> rows) {
         final Map<PlannedRow, ForkOutcome> lone = new LinkedHashMap<>();
         for (final PlannedRow row : rows) {
             if (needsControl(row) && !isStopped.getAsBoolean()) {
                 progress.onControlStart(row);
-                final ForkOutcome outcome = launcher(row).run(row, index, round);
-
-                writer.discardFork(index);
+                final ForkOutcome outcome = launcher(row).run(row, current.nextIndex(), current.round());
+                writer.discardFork(current.nextIndex());
                 lone.put(row, outcome);
-                final long bytes = Long.parseLong(outcome.notes().getOrDefault(Notes.RESIDENT_BYTES, "0"));
-                residentBytesByRow.put(row, bytes);
-                if (mayEndEarly && outcome.ranUnchangedCode()) {
-                    rows.forEach(other -> residentBytesByRow.putIfAbsent(other, bytes));
-                    break;
-                }
+                residentBytesByRow.put(row, Long.parseLong(outcome.notes().getOrDefault(Notes.RESIDENT_BYTES, "0")));
             }
         }
         controlTime = controlTime.plus(ForkOutcome.wallClockTime(lone.values()));
         return lone;
     }
 
-    /** Removes the outcomes that lone forks contradict. A failed lone fork and a violation always count. */
-    private void applyControl(
-            final SliceControl control,
-            final Map<PlannedRow, ForkOutcome> lone,
-            final Map<PlannedRow, ForkOutcome> usable,
-            final List<PlannedRow> rows,
-            final int firstIndex) {
-        final Map<PlannedRow, ForkOutcome> sliced = new LinkedHashMap<>(usable);
-        sliced.entrySet()
-                .removeIf(fork ->
-                        !lone.containsKey(fork.getKey()) || fork.getValue().hasViolation());
-        if (!sliced.isEmpty() && !isStopped.getAsBoolean()) {
-            final SliceControl.Conclusion conclusion = control.add(sliced, lone);
-            if (conclusion.mustRepeat()) {
-                setAside(usable, conclusion, rows, firstIndex);
-                usable.entrySet()
-                        .removeIf(fork -> sliced.containsKey(fork.getKey())
-                                || fork.getValue().isSound());
-            } else {
-                sliced.keySet().stream()
-                        .filter(row -> !conclusion.failures().containsKey(row))
-                        .forEach(confirmedRows::add);
-            }
-            final boolean hasFailed = !sliced.values().stream().allMatch(ForkOutcome::isOk);
-            if (!conclusion.distortion().isEmpty()
-                    && (hasFailed || !lengthenSlices(rows.get(0), conclusion.distortion(), control))) {
-                progress.onMessage("Measuring " + rows.get(0).scenarioLabel() + " without time slices: "
-                        + conclusion.distortion());
-                rows.forEach(row -> unsliceableReasons.put(row, conclusion.distortion()));
-            }
-            addFailures(conclusion.failures(), usable);
-        }
-        addFailures(lone, usable);
-    }
-
-    private void setAside(
-            final Map<PlannedRow, ForkOutcome> forks,
-            final SliceControl.Conclusion conclusion,
-            final List<PlannedRow> rows,
-            final int firstIndex) {
+    private void setAside(final Attempt attempt, final SliceControl.Conclusion conclusion, final int firstIndex) {
+        final Map<PlannedRow, ForkOutcome> forks = attempt.outcomes();
         controlTime = controlTime.plus(ForkOutcome.wallClockTime(forks.values()));
         if (conclusion.distortion().isEmpty()
-                && forks.size() == rows.size()
+                && forks.size() == attempt.rows().size()
                 && forks.values().stream().allMatch(ForkOutcome::isSound)) {
             spareGroups.add(forks, firstIndex);
         }
@@ -302,33 +260,18 @@ final class ScenarioRunner implements AutoCloseable {
         return isLengthened;
     }
 
-    /** Removes the rows for which a spare group could be recorded, and returns their number. */
-    private int useSpareGroup(final List<PlannedRow> rows, final int firstIndex, final ForkOutcomeConsumer consumer) {
-        final Map<PlannedRow, ForkOutcome> forks =
-                rows.stream().anyMatch(this::needsControl) ? Map.of() : spareGroups.take(Set.copyOf(rows), firstIndex);
-        if (!forks.isEmpty()) {
-            controlTime = controlTime.minus(ForkOutcome.wallClockTime(forks.values()));
-            keep(forks, List.copyOf(forks.keySet()), forks.size(), firstIndex).forEach(consumer::accept);
-            rows.clear();
-        }
-        return forks.size();
-    }
-
-    private static boolean ranUnchangedCode(final Map<PlannedRow, ForkOutcome> forks) {
-        return forks.values().stream().allMatch(ForkOutcome::ranUnchangedCode);
+    /** Records a spare group of all sliceable rows, if there is one. */
+    private void useSpareGroup(final ScenarioRound current) {
+        final List<PlannedRow> rows = sliceableRows(current);
+        final Map<PlannedRow, ForkOutcome> forks = rows.stream().anyMatch(this::needsControl)
+                ? Map.of()
+                : spareGroups.take(Set.copyOf(rows), current.nextIndex());
+        controlTime = controlTime.minus(ForkOutcome.wallClockTime(forks.values()));
+        record(current, new Attempt(List.copyOf(forks.keySet()), forks.size(), forks));
     }
 
     private boolean needsControl(final PlannedRow row) {
         return schedule.controlledRows().contains(row) && !confirmedRows.contains(row);
-    }
-
-    private static void addFailures(
-            final Map<PlannedRow, ForkOutcome> forks, final Map<PlannedRow, ForkOutcome> usable) {
-        forks.forEach((row, outcome) -> {
-            if (!outcome.isSound()) {
-                usable.merge(row, outcome, (kept, failure) -> kept.hasViolation() ? kept : failure);
-            }
-        });
     }
 
     private boolean fitsTwoForks(final List<PlannedRow> rows) {
@@ -346,17 +289,14 @@ final class ScenarioRunner implements AutoCloseable {
     }
 
     /** Host noise can look like distortion, so it must be detected twice in one round before the row leaves its slices. */
-    private void onDistortions(
-            final Map<PlannedRow, ForkOutcome> forks,
-            final Set<PlannedRow> distortionSuspects,
-            final SliceControl control) {
+    private void onDistortions(final ScenarioRound current, final Map<PlannedRow, ForkOutcome> forks) {
         for (final Map.Entry<PlannedRow, ForkOutcome> fork : forks.entrySet()) {
             final PlannedRow row = fork.getKey();
             final String reason = fork.getValue().reason();
-            if (fork.getValue().notes().containsKey(Notes.SLICE_DISTORTION) && distortionSuspects.add(row)) {
+            if (fork.getValue().notes().containsKey(Notes.SLICE_DISTORTION) && current.addDistortionSuspect(row)) {
                 progress.onMessage(
                         "Repeating this round's forks, because time slices may have biased " + row + ": " + reason);
-            } else if (lengthenSlices(row, reason, control)) {
+            } else if (lengthenSlices(row, reason, current.control())) {
                 return;
             } else {
                 progress.onMessage("Warning: measuring " + row + " without time slices: " + reason);
@@ -411,11 +351,20 @@ final class ScenarioRunner implements AutoCloseable {
                 && availableBytes.getAsLong() >= OVERLAP_MEMORY_FACTOR * forkMemoryBytes;
     }
 
-    private ForkOutcome runUnsliced(
-            final PlannedRow row, final int index, final int round, final String defaultReason) {
+    /** Runs the pending rows one at a time. A row that has failed in slices, and was not repeated, keeps that failure. */
+    private void runUnsliced(final ScenarioRound current) {
+        for (final PlannedRow row : current.pendingRows()) {
+            if (!isStopped.getAsBoolean()) {
+                current.record(row, current.control().unexplainedFailure(row).orElseGet(() -> runAlone(current, row)));
+            }
+        }
+    }
+
+    private ForkOutcome runAlone(final ScenarioRound current, final PlannedRow row) {
         progress.onForksStart(List.of(row));
-        final ForkOutcome outcome = unslicedForks.measure(launcher(row), row, index, round);
-        final String reason = unsliceableReasons.getOrDefault(row, defaultReason);
+        final ForkOutcome outcome = unslicedForks.measure(launcher(row), row, current.nextIndex(), current.round());
+        final String reason = unsliceableReasons.getOrDefault(
+                row, current.isLowOnMemory() ? "too little memory for the whole group" : "");
         return reason.isEmpty() ? outcome : outcome.withNotes(Map.of(Notes.UNSLICED, reason));
     }
 
@@ -427,5 +376,38 @@ final class ScenarioRunner implements AutoCloseable {
     public void close() {
         spareGroups.close();
         unslicedForks.close();
+    }
+
+    /**
+     * One slice group, and those of its forks that still count.
+     *
+     * @param rows the rows that should run, in the order of their forks.
+     * @param groupSize the number of the first rows that did.
+     */
+    private record Attempt(List<PlannedRow> rows, int groupSize, Map<PlannedRow, ForkOutcome> outcomes) {
+        static Attempt of(final List<PlannedRow> rows, final List<GroupMember> forks) {
+            final Map<PlannedRow, ForkOutcome> outcomes = new LinkedHashMap<>();
+            for (int i = 0; i < forks.size(); i++) {
+                outcomes.put(rows.get(i), forks.get(i).outcome());
+            }
+            return new Attempt(rows, forks.size(), outcomes);
+        }
+
+        Attempt keeping(final BiPredicate<PlannedRow, ForkOutcome> counts) {
+            final Map<PlannedRow, ForkOutcome> kept = new LinkedHashMap<>(outcomes);
+            kept.entrySet().removeIf(fork -> !counts.test(fork.getKey(), fork.getValue()));
+            return new Attempt(rows, groupSize, kept);
+        }
+
+        /** Returns a copy in which the unsound ones of other forks replace the outcomes of their rows, except for a violation. */
+        Attempt withFailures(final Map<PlannedRow, ForkOutcome> forks) {
+            final Map<PlannedRow, ForkOutcome> merged = new LinkedHashMap<>(outcomes);
+            forks.forEach((row, outcome) -> {
+                if (!outcome.isSound()) {
+                    merged.merge(row, outcome, (kept, failure) -> kept.hasViolation() ? kept : failure);
+                }
+            });
+            return new Attempt(rows, groupSize, merged);
+        }
     }
 }

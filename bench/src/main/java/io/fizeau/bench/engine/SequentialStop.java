@@ -3,7 +3,6 @@ package io.fizeau.bench.engine;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.run.RowKey;
-import io.fizeau.results.run.Run;
 import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
 import java.time.Duration;
@@ -78,9 +77,7 @@ public final class SequentialStop {
             final int finishedRounds,
             final Duration elapsed,
             final Map<PlannedRow, Duration> forkTimes) {
-        if (finishedRounds == 1) {
-            writer.read().ifPresent(this::endUnchangedRows);
-        }
+
         if (growsWithWork && finishedRounds == rule.roundsAtNextLook(0)) {
             timeLimit = grownLimit(timeLimit, elapsed);
             status = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), status.state());
@@ -104,14 +101,6 @@ public final class SequentialStop {
             status = status.withState(StoppingState.TIME_LIMIT);
         } else if (rule.roundsAtNextLook(finishedRounds) == 0) {
             status = status.withState(StoppingState.MAX_ROUNDS);
-        }
-    }
-
-    private void endUnchangedRows(final Run run) {
-        final Set<RowKey> rows = rule.rowsAfterFirstRound(run);
-        if (rows.size() < run.rows().size()) {
-            unresolvedRows = Optional.of(rows);
-            status = rows.isEmpty() ? status.withState(StoppingState.RESOLVED) : status;
         }
     }
 

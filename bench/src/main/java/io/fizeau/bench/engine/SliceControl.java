@@ -32,8 +32,6 @@ final class SliceControl {
     /** The tolerated factor between the two methods, on average. Each attempt must show half of it, in the same direction. */
     private static final double TOLERANCE = 1.1;
 
-    private static final double GROSS_FACTOR = 1.5;
-
     private static final int MIN_ATTEMPTS = 2;
 
     /** Noise of 15% per fork imitates a distortion so many times in fewer than 1 of 50 scenarios. */
@@ -100,15 +98,6 @@ final class SliceControl {
             restart(); // the scenario has a further group if memory is short
         }
         return new Conclusion(failures, !suspects.isEmpty(), distortion);
-    }
-
-    /** Returns whether the methods differ by more than a shared host usually does, in the rows that have both. */
-    static boolean differGrossly(final Map<PlannedRow, ForkOutcome> sliced, final Map<PlannedRow, ForkOutcome> lone) {
-        final Map<PlannedRow, ForkOutcome> paired = new LinkedHashMap<>(sliced);
-        paired.keySet().retainAll(lone.keySet());
-        return !paired.isEmpty()
-                && factors(paired, lone).values().stream()
-                        .anyMatch(factor -> Math.max(factor, 1 / factor) > GROSS_FACTOR);
     }
 
     /** Forgets the scores of all attempts. */

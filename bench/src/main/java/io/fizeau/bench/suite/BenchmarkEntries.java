@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -72,9 +73,12 @@ public final class BenchmarkEntries {
     }
 
     private static void add(final Map<String, BenchmarkListEntry> entries, final InputStream list) throws IOException {
-        for (final BenchmarkListEntry entry : BenchmarkList.readBenchmarkList(list)) {
-            entries.put(entry.getUsername(), entry);
-        }
+        // As JMH's runner does, skip comments, and the blank lines that Shade leaves between appended lists.
+        new String(list.readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(BenchmarkListEntry::new)
+                .forEach(entry -> entries.put(entry.getUsername(), entry));
     }
 
     /** Reads the class path once, on first use. */

@@ -351,71 +351,6 @@ class EngineTest {
         assertThat(run.manifest().stopping().orElseThrow().state()).isEqualTo(StoppingState.TIME_LIMIT);
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 1", "1.05, 1", "2, 4", "0.5, 4"})
-    void shouldEndUnchangedCodeAfterOneRoundUnlessItsSlicesDisagree(double ratio, int rounds) {
-        benchmarks = List.of("x.Bench.same", "x.Bench.changed");
-        isControlled = true;
-        forks.unchangedBenchmarks.add("x.Bench.same");
-        forks.timeNs = row -> row.name().equals("b") && row.benchmark().endsWith("same") ? 100 * ratio : 100;
-        RunEvaluation evaluation = runGate();
-
-        assertThat(evaluation.comparisons())
-                .extracting(
-                        comparison -> comparison.ratio().pairs(),
-                        comparison -> comparison.verdict() == Verdict.UNCHANGED)
-                .containsExactlyInAnyOrder(tuple(rounds, rounds == 1), tuple(4, false));
-        assertThat(evaluation.gate().outcome()).isEqualTo(ratio == 2 ? GateOutcome.REGRESSED : GateOutcome.PASSED);
-    }
-
-    @Test
-    void shouldPassAfterOneRoundWithoutRepeatingTheControlIfAllCodeIsUnchanged() {
-        isControlled = true;
-        forks.unchangedBenchmarks.addAll(benchmarks);
-        forks.sliceFactor = row -> 1.3;
-        RunEvaluation evaluation = runGate();
-
-        assertThat(evaluation.run().manifest().forks()).hasSize(2);
-        assertThat(forks.events)
-                .filteredOn(event -> event.startsWith("unsliced"))
-                .hasSize(1);
-        assertThat(evaluation.gate().lines())
-                .containsExactly("Regression gate: PASSED. 1 benchmark with unchanged code.");
-    }
-
-    @Test
-    void shouldNotReportAGrosslyDistortedScoreForUnchangedCode() {
-        isControlled = true;
-        forks.unchangedBenchmarks.addAll(benchmarks);
-        forks.sliceFactor = row -> 3;
-
-        assertThat(runGate().run().rows())
-                .flatMap(Row::forks)
-                .map(ForkMetrics::timeNs)
-                .containsExactly(100.0, 100.0);
-    }
-
-    @Test
-    void shouldCompleteTheControlIfOnlyALaterForkMeetsChangedCode() {
-        isControlled = true;
-        forks.unchangedBenchmarks.addAll(benchmarks);
-        forks.sliceFactor = row -> {
-            forks.unchangedBenchmarks.clear();
-            return 1;
-        };
-        run(1);
-
-        assertThat(forks.events).containsOnlyOnce("unsliced a", "unsliced b");
-    }
-
-    @Test
-    void shouldNotPassUnchangedCodeThatCrashes() {
-        forks.unchangedBenchmarks.addAll(benchmarks);
-        forks.script("b", Fate.CRASHES);
-
-        assertThat(runGate().gate().outcome()).isEqualTo(GateOutcome.REGRESSED);
-    }
-
     @Test
     void shouldPassWithinTheTimeLimitThatAnUndecidedGateAdvises() {
         forks.warmUp = Duration.ofSeconds(10);
@@ -644,7 +579,7 @@ class EngineTest {
         EtaEstimator eta = new EtaEstimator(schedule, any -> Duration.ZERO, ExtraWork.NONE, () -> forks.nowNs);
         run(
                 schedule,
-                new RunRecorder(folder, schedule, "", List.of(), Map.of(), metadata),
+                new RunRecorder(folder, schedule, "", List.of(), List.of(), metadata),
                 new PlainProgress(out, eta, () -> forks.nowNs),
                 stop);
         return folder.reader().readAllForks();

@@ -81,9 +81,6 @@ public final class FakeForks implements ForkLauncher {
     @Nullable
     ToDoubleFunction<PlannedRow> longSliceFactor;
 
-    /** The benchmarks whose forks load no changed class. */
-    final Set<String> unchangedBenchmarks = new HashSet<>();
-
     /** The names of the rows whose lone forks crash. */
     final Set<String> crashingAlone = new HashSet<>();
 
@@ -113,11 +110,7 @@ public final class FakeForks implements ForkLauncher {
         nowNs += warmUp.toNanos();
         return crashingAlone.contains(row.name())
                 ? outcome(null, "crashed alone", Map.of(), List.of(), startNs)
-                : outcome(result(row, 1), "", codeNotes(row), List.of(), startNs);
-    }
-
-    private Map<Note, String> codeNotes(PlannedRow row) {
-        return unchangedBenchmarks.contains(row.benchmark()) ? Map.of(Notes.CODE_UNCHANGED, "true") : Map.of();
+                : outcome(result(row, 1), "", Map.of(), List.of(), startNs);
     }
 
     @Override
@@ -327,7 +320,7 @@ public final class FakeForks implements ForkLauncher {
             Map<Note, String> notes = switch (fate) {
                 case CORRUPTS, IS_DISTORTED -> Map.of(Notes.SLICE_DISTORTION, "true");
                 case REFUSES_SLICES -> Map.of(Notes.UNSLICED, "refused");
-                default -> codeNotes(row);
+                default -> Map.of();
             };
             List<ForkFinding> findings =
                     fate == Fate.CORRUPTS ? List.of(ForkFinding.deliveryFault("corrupt")) : List.of();

@@ -63,7 +63,7 @@ final class MemoryRun implements RunWriter {
                 List.of(),
                 Map.of(),
                 "none",
-                new ComparisonPlan(plan.baseline(), plan.variants(), plan.order(), List.of(), GATE, List.of()));
+                new ComparisonPlan(plan.baseline(), plan.variants(), plan.order(), List.of(), GATE));
         List<Row> rows = forks.entrySet().stream()
                 .map(row -> new Row(row.getKey(), row.getValue(), Optional.empty()))
                 .toList();

@@ -2,14 +2,17 @@ package io.fizeau.results.cli;
 
 import io.fizeau.results.compare.RegressionGate;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.table.SweepTable;
 import io.fizeau.results.validity.Validity;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -55,6 +58,31 @@ public final class ExitStatus {
             return FAILED;
         }
         return evaluation.checks().strict() && !isValid(run) ? INVALID : OK;
+    }
+
+    /**
+     * Returns the status of a comparison of jars that needed no fork, and prints why.
+     *
+     * @param benchmarks all its benchmarks.
+     * @param isGate whether a benchmark that cannot be compared leaves the run undecided.
+     */
+    public static int ofUnmeasured(
+            final List<SkippedTransport> benchmarks, final boolean isGate, final Consumer<String> output) {
+        output.accept("Nothing was measured.");
+        final boolean isUndecided = isGate && benchmarks.stream().anyMatch(SkippedTransport::blocksGate);
+        LabeledText.benchmarksByReason(
+                        "Not measured",
+                        benchmarks.stream()
+                                .filter(entry -> !(isUndecided && entry.blocksGate()))
+                                .map(entry -> Map.entry(entry.spec(), entry.reason())))
+                .forEach(line -> output.accept(line.label() + ": " + line.text() + '.'));
+        if (isUndecided) {
+            return of(RegressionGate.ofUnmeasured(benchmarks), output);
+        }
+        if (isGate) {
+            output.accept("Regression gate: nothing to check.");
+        }
+        return OK;
     }
 
     static int of(final RegressionGate gate, final Consumer<String> output) {

@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Prints the progress of a run that was submitted to Slurm. */
+/** Prints the progress of a run that has parts. */
 final class JobProgress {
     private JobProgress() {}
 
@@ -28,8 +28,11 @@ final class JobProgress {
 
     /** Returns one line for each job that is pending or running. */
     private static List<String> jobStates(final List<String> jobIds) {
-        // The run folder is untrusted, and squeue lists every job if it gets no id.
-        if (jobIds.isEmpty() || !jobIds.stream().allMatch(id -> id.matches("\\d{1,18}"))) {
+        if (jobIds.isEmpty()) {
+            return List.of(); // the parts of a CI matrix
+        }
+        // The run folder is untrusted.
+        if (!jobIds.stream().allMatch(id -> id.matches("\\d{1,18}"))) {
             return List.of("unknown: the run has no valid job ids");
         }
         try {

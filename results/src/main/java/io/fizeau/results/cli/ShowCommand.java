@@ -3,11 +3,13 @@ package io.fizeau.results.cli;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.report.RunReport;
+import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunParts;
+import io.fizeau.results.run.RunReader;
 import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.table.RowDetails;
 import io.fizeau.results.table.RunTable;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Shows the results of a run, or of a JMH JSON file of any project.",
             "It applies the run's own --metric, --threshold, --fail-on-regression and --strict, unless you override them.",
-            "For a run that was submitted to Slurm, it also shows the progress."
+            "It merges the parts of a run with --slurm or --part, and shows their progress."
         },
         footer = {
             "",
@@ -95,7 +97,7 @@ public final class ShowCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "exit with 3 if any row is invalid")
     private @Nullable Boolean isStrict;
 
-    @Option(names = "--progress", description = "print only the progress of a run that was submitted to Slurm")
+    @Option(names = "--progress", description = "print only the progress of a run with --slurm or --part")
     private boolean isProgressOnly;
 
     @Option(names = "--svg", description = "write the report's comparison chart as an SVG file, and print its path")
@@ -130,6 +132,15 @@ public final class ShowCommand implements Callable<Integer> {
             }
             if (isText && !JobProgress.isComplete(parts)) {
                 JobProgress.print(parts, spec.commandLine().getOut());
+            }
+            final Manifest manifest = RunReader.readManifest(runsDirectory.resolve(runArgument));
+            if (manifest.isJarRun() && manifest.complete() && manifest.forks().isEmpty()) {
+                return ExitStatus.ofUnmeasured(
+                        manifest.unmeasuredBenchmarks(),
+                        comparisonFlags
+                                .override(manifest.comparison().checks(), isStrict)
+                                .failOnRegression(),
+                        line -> ConsoleMessages.print(spec.commandLine().getErr(), line));
             }
         }
         final Run loadedRun = runsDirectory.read(runArgument);

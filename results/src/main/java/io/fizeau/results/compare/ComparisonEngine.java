@@ -14,7 +14,6 @@ import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ForkSide;
 import io.fizeau.results.run.Notes;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.ShortNames;
@@ -155,10 +154,7 @@ final class ComparisonEngine {
             verdict = Verdict.INVALID_BASELINE;
         } else if (baseline.value.isPresent() != candidate.value.isPresent()) {
             verdict = baseline.value.isPresent() ? Verdict.MISSING : Verdict.NO_BASELINE;
-        } else if (design == ComparisonDesign.SEQUENTIAL
-                && pairing.rows().map(RunRow::row).allMatch(ComparisonEngine::ranUnchangedCodeOnce)
-                && !(candidate.isSliced() && OutcomeText.size(ratio.ratio()) > checks.gateThreshold())) {
-            verdict = Verdict.UNCHANGED;
+
         } else if (baseline.value.isPresent() && (isDescriptive || !isAveraged)) {
             verdict = Verdict.NOT_TESTED;
         } else if (!isSameTransport(pairing) && has(pairing.candidate(), FindingKind.BUFFER_CAPPED)) {
@@ -205,13 +201,6 @@ final class ComparisonEngine {
                 hasRatio && !hasMeans && !isConfounded
                         ? level -> candidate.merged(design).ratioTo(baseline.merged(design), ratio.pairs(), level)
                         : ratio::withConfidence);
-    }
-
-    /** Returns whether a row has a single fork, which met no changed class. Only in time slices can its score refute that. */
-    static boolean ranUnchangedCodeOnce(final Row row) {
-        return row.forks().size() == 1
-                && row.successfulForks().stream()
-                        .anyMatch(fork -> !fork.note(Notes.CODE_UNCHANGED).isEmpty());
     }
 
     private static boolean isTail(final Metric metric) {

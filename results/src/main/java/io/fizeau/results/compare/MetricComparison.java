@@ -250,7 +250,7 @@ public record MetricComparison(
         return switch (verdict) {
             case BETTER -> Highlight.GOOD;
             case WORSE, INVALID -> Highlight.BAD;
-            case EQUIVALENT, UNCHANGED, NOT_TESTED -> Highlight.NONE;
+            case EQUIVALENT, NOT_TESTED -> Highlight.NONE;
             default -> Highlight.UNCLEAR;
         };
     }
@@ -307,9 +307,7 @@ public record MetricComparison(
 
     /** Returns what this comparison shows to the regression gate. */
     public GateOutcome gateOutcome() {
-        if (verdict == Verdict.UNCHANGED) {
-            return GateOutcome.PASSED;
-        }
+
         // A counter that counted nothing has no time per operation.
         if (verdict == Verdict.NO_BASELINE && metric.kind() != MetricKind.COUNTER) {
             return GateOutcome.PASSED; // a new row cannot have regressed

@@ -46,7 +46,7 @@ final class OutcomeText {
                 yield "unclear (" + change(metric, isLowerBetter ? interval.high() : interval.low()) + " to "
                         + change(metric, isLowerBetter ? interval.low() : interval.high()) + ')';
             }
-            case UNCHANGED -> comparison.verdict().label();
+
             case TOO_FEW_ROUNDS -> "unclear (needs " + Verdict.MIN_ROUNDS + " rounds)";
             case RUN_CONFOUNDED ->
                 "ratio " + comparison.ratioText()

@@ -2,7 +2,6 @@ package io.fizeau.results.compare;
 
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
@@ -10,6 +9,7 @@ import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class RegressionGate {
     private final Set<String> regressions = new LinkedHashSet<>();
     private final Set<String> doubts = new LinkedHashSet<>();
     private final List<String> unresolvedOptionalMetrics = new ArrayList<>();
-    private final Set<String> unchangedRows = new LinkedHashSet<>();
+    private int unmeasuredCount;
     private int passedCount;
     private final SortedSet<Double> thresholds = new TreeSet<>();
     private String advice = "";
@@ -43,9 +43,7 @@ public final class RegressionGate {
         }
         switch (comparison.gateOutcome()) {
             case PASSED -> {
-                if (comparison.verdict() == Verdict.UNCHANGED) {
-                    unchangedRows.add(name);
-                } else if (comparison.verdict().isTested() && comparison.isRequired()) {
+                if (comparison.verdict().isTested() && comparison.isRequired()) {
                     passedCount++;
                     thresholds.add(comparison.checks().gateThreshold());
                 }
@@ -100,6 +98,22 @@ public final class RegressionGate {
         advice = sentence;
     }
 
+    /** Returns the gate of a run that has nothing but these benchmarks of a jar. It is never passed. */
+    public static RegressionGate ofUnmeasured(final List<SkippedTransport> benchmarks) {
+        final RegressionGate gate = new RegressionGate();
+        benchmarks.forEach(gate::addUnmeasured);
+        return gate;
+    }
+
+    /** Adds a benchmark of a jar that has no result. It never counts as passed. */
+    void addUnmeasured(final SkippedTransport benchmark) {
+        if (benchmark.blocksGate()) {
+            addDoubt(benchmark.spec() + " was not compared: " + benchmark.reason());
+        } else {
+            unmeasuredCount++;
+        }
+    }
+
     /** Adds a reason why the gate cannot pass. */
     void addDoubt(final String reason) {
         doubts.add("Undecided: " + reason);
@@ -143,7 +157,7 @@ public final class RegressionGate {
         if (!regressions.isEmpty()) {
             return GateOutcome.REGRESSED;
         }
-        return doubts.isEmpty() && passedCount + unchangedRows.size() > 0 ? GateOutcome.PASSED : GateOutcome.UNDECIDED;
+        return doubts.isEmpty() && passedCount > 0 ? GateOutcome.PASSED : GateOutcome.UNDECIDED;
     }
 
     /** Returns the text for the user: the outcome, and then one line for each reason. */
@@ -155,7 +169,7 @@ public final class RegressionGate {
         if (outcome() == GateOutcome.UNDECIDED && !advice.isEmpty()) {
             lines.add(advice + '.');
         }
-        if (passedCount + unchangedRows.size() + regressions.size() + doubts.size() == 0) {
+        if (passedCount + regressions.size() + doubts.size() == 0) {
             lines.add("Undecided: no row has a baseline to be compared with.");
         }
         if (outcome() == GateOutcome.PASSED && !unresolvedOptionalMetrics.isEmpty()) {
@@ -166,19 +180,13 @@ public final class RegressionGate {
     }
 
     private String counts() {
-        final String unchanged = unchangedRows.isEmpty()
-                ? ""
-                : NumberFormats.pluralize(unchangedRows.size(), "benchmark") + " with unchanged code";
-        if (outcome() != GateOutcome.PASSED) {
-            return Document.joinNonEmpty(
-                    "; ",
-                    regressions.size() + " worse, " + doubts.size() + " undecided, " + passedCount + " passed",
-                    unchanged);
-        }
-        final String excluded =
-                NumberFormats.pluralize(passedCount, "confidence bound") + " excluded a regression beyond "
-                        + thresholds.stream().map(NumberFormats::percent).collect(Collectors.joining(" or "));
-        return Document.joinNonEmpty("; ", passedCount > 0 ? excluded : "", unchanged);
+        final String compared = outcome() == GateOutcome.PASSED
+                ? NumberFormats.pluralize(passedCount, "confidence bound") + " excluded a regression beyond "
+                        + thresholds.stream().map(NumberFormats::percent).collect(Collectors.joining(" or "))
+                : regressions.size() + " worse, " + doubts.size() + " undecided, " + passedCount + " passed";
+        return unmeasuredCount == 0
+                ? compared
+                : compared + "; " + NumberFormats.pluralize(unmeasuredCount, "benchmark") + " not measured";
     }
 
     private static String doubt(final MetricComparison comparison) {

@@ -277,7 +277,7 @@ public final class RunEvaluation {
         comparisons.forEach(comparison -> gate.add(fullName(comparison.row()), comparison));
         estimateTimeToPass().ifPresent(gate::advise);
         metricErrors.forEach(gate::addDoubt);
-        run.manifest().comparison().uncompared().forEach(name -> gate.addDoubt(name + " was not compared"));
+        run.manifest().unmeasuredBenchmarks().forEach(gate::addUnmeasured);
         variantsWithUnusedLibrary().forEach(name -> gate.addDoubt(name + " never loaded the library that it replaces"));
         if (!run.manifest().complete()) {
             gate.addDoubt("the run is incomplete");

@@ -5,15 +5,12 @@ import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Manifest;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
-import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -98,24 +95,6 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
                                 .map(ScenarioMember::key)
                         : Stream.of(comparison.row(), comparison.baseline()))
                 .collect(Collectors.toSet());
-    }
-
-    /** Returns the rows that go on after the first round: all but those of the scenarios whose code is {@linkplain Verdict#UNCHANGED unchanged}. */
-    public Set<RowKey> rowsAfterFirstRound(final Run run) {
-        final Set<RowKey> rows = run.rows().stream().map(Row::key).collect(Collectors.toCollection(HashSet::new));
-        if (run.rows().stream().anyMatch(ComparisonEngine::ranUnchangedCodeOnce)) {
-            final RunEvaluation evaluation = RunEvaluation.interim(run);
-            for (final Scenario scenario : evaluation.scenarios()) {
-                final Set<Verdict> verdicts = scenario.members().stream()
-                        .flatMap(member -> evaluation.comparisons(member).stream())
-                        .map(MetricComparison::verdict)
-                        .collect(Collectors.toSet());
-                if (verdicts.equals(Set.of(Verdict.UNCHANGED))) {
-                    scenario.members().forEach(member -> rows.remove(member.key()));
-                }
-            }
-        }
-        return rows;
     }
 
     private boolean comparesTail(final RunEvaluation evaluation, final RowKey row) {

@@ -15,8 +15,7 @@ public enum Verdict {
     EQUIVALENT("same", "the confidence interval lies within the threshold"),
     /** Neither a difference nor equivalence was shown. */
     INCONCLUSIVE("unclear", "neither a significant difference nor equivalence"),
-    /** Neither side's fork met a changed class, so one round sufficed. */
-    UNCHANGED("code unchanged", "the benchmark loads no class that differs"),
+
     /** The row is invalid. */
     INVALID("invalid", "the row is invalid"),
     /** The baseline is invalid. */

@@ -13,15 +13,13 @@ import java.util.Optional;
  * @param order the planned values of each compared parameter.
  * @param selectedParams the names of the parameters that the user set. Headings show them even if all rows share a value.
  * @param checks the options that decide the verdicts and the exit status.
- * @param uncompared the benchmarks that all variants have, but that could not be compared. The gate cannot pass without them.
  */
 public record ComparisonPlan(
         String baseline,
         List<Variant> variants,
         Map<String, List<String>> order,
         List<String> selectedParams,
-        RunChecks checks,
-        List<String> uncompared) {
+        RunChecks checks) {
     /** Returns the variant with the given name, if there is one. */
     public Optional<Variant> variant(final String name) {
         return variants.stream().filter(variant -> variant.name().equals(name)).findFirst();

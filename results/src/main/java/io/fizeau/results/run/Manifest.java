@@ -95,6 +95,14 @@ public record Manifest(
         return topology.equals(JarRows.TOPOLOGY);
     }
 
+    /** Returns the benchmarks of a jar that the plan has excluded; none for any other run. */
+    public List<SkippedTransport> unmeasuredBenchmarks() {
+        // A row that was abandoned is listed by the name of its variant.
+        return skipped.stream()
+                .filter(entry -> isJarRun() && comparison.variant(entry.spec()).isEmpty())
+                .toList();
+    }
+
     /** Returns the descriptor of a row's benchmark; empty for a benchmark of another project. */
     public Optional<SuiteDescriptor> suite(final RowKey key) {
         return suites.stream()

@@ -51,8 +51,7 @@ final class ManifestReader {
             final boolean complete,
             final String incompleteReason,
             final List<SuiteDescriptor> suites) {
-        final List<SkippedTransport> skipped =
-                root.path("skipped").valueStream().map(ManifestReader::skipped).toList();
+
         return new Manifest(
                 label,
                 complete,
@@ -70,7 +69,7 @@ final class ManifestReader {
                         .valueStream()
                         .map(ManifestReader::transport)
                         .toList(),
-                skipped,
+                root.path("skipped").valueStream().map(ManifestReader::skipped).toList(),
                 root.path("hosts").valueStream().map(ManifestReader::host).toList(),
                 networkPath(root.path("networkPath")),
                 forks(root.path("forks")),
@@ -79,10 +78,10 @@ final class ManifestReader {
                 suites,
                 textMap(root.path("server")),
                 text(root, "impairment"),
-                comparison(root, skipped));
+                comparison(root));
     }
 
-    private static ComparisonPlan comparison(final JsonNode root, final List<SkippedTransport> skipped) {
+    private static ComparisonPlan comparison(final JsonNode root) {
         final Map<String, List<String>> order = new HashMap<>();
         root.path("order").properties().forEach(entry -> order.put(entry.getKey(), texts(entry.getValue())));
         return new ComparisonPlan(
@@ -90,11 +89,7 @@ final class ManifestReader {
                 root.path("variants").valueStream().map(ManifestReader::variant).toList(),
                 order,
                 texts(root.path("selectedParams")),
-                checks(root.path("checks")),
-                skipped.stream()
-                        .filter(SkippedTransport::blocksGate)
-                        .map(SkippedTransport::spec)
-                        .toList());
+                checks(root.path("checks")));
     }
 
     private static RoundCounts rounds(final JsonNode node) {

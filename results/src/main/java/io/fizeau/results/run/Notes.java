@@ -185,9 +185,6 @@ public final class Notes {
     /** Marks a fork that ran neither the replaced library that the user named, nor any other that differs. */
     public static final Note UNUSED_LIBRARY = new Note("unusedLibrary");
 
-    /** Marks a fork that cannot have met any of the classes in which the variants differ. */
-    public static final Note CODE_UNCHANGED = new Note("codeUnchanged");
-
     /** The outcome of a sweep's step. */
     public static final Note SWEEP_OUTCOME = new Note("sweep");
 

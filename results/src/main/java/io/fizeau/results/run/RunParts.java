@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Merges the parts of a Slurm run in memory. A part holds the results of one Slurm job and is stored in
+ * Merges the parts of a run in memory. A part holds the results of one job of Slurm or of a CI matrix, and is stored in
  * {@code parts/NUMBER}. Each part consists of whole rounds, so paired forks ran on the same hosts. In a sweep, each
  * part performs an independent search. The parts of a jar's run have different benchmarks, and share their round numbers. Not thread-safe.
  */
@@ -38,8 +38,8 @@ public final class RunParts {
     private static final Pattern HOST_MANIFEST = Pattern.compile("parts/\\d{1,9}/[^/]+/remote/manifest\\.json");
 
     /** Optional stopping biases confidence intervals. */
-    private static final ForkFinding UNFINISHED = new ForkFinding(
-            "PART_INCOMPLETE", ForkImpact.DISTORTION, "part incomplete", "its Slurm part has not finished");
+    private static final ForkFinding UNFINISHED =
+            new ForkFinding("PART_INCOMPLETE", ForkImpact.DISTORTION, "part incomplete", "its part has not finished");
 
     private final RunFiles files;
     private final JsonNode job;
@@ -53,11 +53,11 @@ public final class RunParts {
     /**
      * Reads the manifests of the parts that have begun. A damaged part is skipped and listed in {@link #problems}.
      *
-     * @throws ResultsException if the run was not submitted to Slurm, or it exceeds its memory budget.
+     * @throws ResultsException if the run has no parts, or it exceeds its memory budget.
      */
     public RunParts(final RunFiles files) {
         if (!isSubmitted(files)) {
-            throw new ResultsException(files.location(), "was not submitted with --slurm");
+            throw new ResultsException(files.location(), "has no parts: it ran without --slurm or --part");
         }
         this.files = files;
         this.job = JsonFile.read(files.file(JOB));
@@ -78,7 +78,7 @@ public final class RunParts {
         startedParts.sort(Comparator.comparingInt(Part::number));
     }
 
-    /** Returns whether the run was submitted to Slurm. */
+    /** Returns whether the run consists of parts. */
     public static boolean isSubmitted(final RunFiles files) {
         return !files.isSingleFile() && files.contains(JOB);
     }
@@ -126,8 +126,11 @@ public final class RunParts {
                     files.location(),
                     problems.isEmpty() ? "has no results yet: see 'fizeau show --progress'" : problems.get(0));
         }
-        final List<JsonNode> manifests =
-                startedParts.stream().map(Part::manifest).toList();
+        // A part that had nothing to measure knows neither the JVMs nor the stopping rule.
+        final List<JsonNode> manifests = startedParts.stream()
+                .map(Part::manifest)
+                .sorted(Comparator.comparing(manifest -> manifest.path(FORKS).isEmpty()))
+                .toList();
         final int completeCount = completeCount();
         final ObjectNode merged = shallowCopy(manifests.get(0));
         merged.put("complete", completeCount == plannedCount);
@@ -176,7 +179,15 @@ public final class RunParts {
 
     /** Keeps the first reason to stop other than a verdict. A jar that was rebuilt during the job makes the run incomplete. */
     private static void mergeBenchmarkShares(final ObjectNode merged, final List<JsonNode> manifests) {
+        for (final String array : List.of("skipped", "selectedParams")) {
+            merged.putArray(array)
+                    .addAll(manifests.stream()
+                            .flatMap(manifest -> manifest.path(array).valueStream())
+                            .distinct()
+                            .toList());
+        }
         manifests.stream()
+                .filter(manifest -> !manifest.path(FORKS).isEmpty())
                 .map(manifest -> manifest.path("stopping"))
                 .filter(stopping ->
                         stopping.isObject() && !JsonFile.text(stopping, "state").equals(StoppingState.RESOLVED.name()))

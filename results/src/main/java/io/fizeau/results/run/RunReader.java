@@ -48,7 +48,7 @@ public final class RunReader {
      */
     public Run readResult() {
         final Run run = readAllForks();
-        // The parts of a Slurm run end independently, so it has no single unfinished round.
+        // The parts of a run end independently, so it has no single unfinished round.
         if (!run.manifest().lacksRounds() || RunParts.isSubmitted(run.files())) {
             return run;
         }

@@ -5,7 +5,6 @@ import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
-import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
@@ -38,7 +37,6 @@ final class JarDocument {
         this.names = new JarRows(run);
         final Comparator<MetricComparison> largestFirst = Comparator.comparing(
                         (MetricComparison comparison) -> !comparison.verdict().isDifference())
-                .thenComparing(comparison -> comparison.verdict() == Verdict.UNCHANGED)
                 .thenComparingDouble(comparison -> -Math.abs(comparison.logRegression()));
         this.comparisons = evaluation.comparisons().stream()
                 .collect(Collectors.groupingBy(MetricComparison::row, LinkedHashMap::new, Collectors.toList()))
@@ -57,14 +55,9 @@ final class JarDocument {
         final List<LabeledText> footer = new ArrayList<>();
         footer.addAll(findings("invalid", true));
         footer.addAll(findings("note", false));
-        footer.addAll(LabeledText.byReason(
-                "skipped",
-                run.manifest().skipped().stream()
-                        .filter(skipped -> run.manifest()
-                                .comparison()
-                                .variant(skipped.spec())
-                                .isEmpty())
-                        .map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
+        footer.addAll(LabeledText.benchmarksByReason(
+                "not measured",
+                run.manifest().unmeasuredBenchmarks().stream().map(entry -> Map.entry(entry.spec(), entry.reason()))));
         footer.addAll(new ProfileTables(evaluation, false).footer());
         LabeledText.of("errors", run.problems()).forEach(footer::add);
         footer.add(RunDocument.details(run));

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -15,19 +17,19 @@ import java.util.stream.Collectors;
 /**
  * What HotSpot has logged about the classes of some processes. Immutable.
  *
- * @param loadedClasses the binary names of the classes that any class loader has loaded.
+ * @param loadedClasses the binary names in the order of loading, once for each class loader that defined the class.
  * @param usedSources the jars and directories with an initialized class. The verifier also loads classes whose code never runs.
  */
-public record ClassLoadLog(Set<String> loadedClasses, Set<Path> usedSources) {
+public record ClassLoadLog(List<String> loadedClasses, Set<Path> usedSources) {
     private static final String OPTION_PREFIX = "-Xlog:class+load=info,class+init=info:file=";
     private static final String OPTION_SUFFIX = ":none:filecount=0";
     private static final String LOG_SUFFIX = ".classes";
-    private static final Pattern LOADED = Pattern.compile("^(\\S+) source: (file:)?(.*)", Pattern.MULTILINE);
+    private static final Pattern LOADED = Pattern.compile("^(.+?) source: (file:)?(.*)", Pattern.MULTILINE);
     private static final Pattern INITIALIZED = Pattern.compile(" Initializing '([^']+)'");
 
-    /** Copies the sets. */
+    /** Copies the collections. */
     public ClassLoadLog {
-        loadedClasses = Set.copyOf(loadedClasses);
+        loadedClasses = List.copyOf(loadedClasses);
         usedSources = Set.copyOf(usedSources);
     }
 
@@ -41,11 +43,20 @@ public record ClassLoadLog(Set<String> loadedClasses, Set<Path> usedSources) {
         return option.startsWith(OPTION_PREFIX) && option.endsWith(LOG_SUFFIX + OPTION_SUFFIX);
     }
 
-    /** Reads the logs in a directory. Both sets are empty if it has none. */
+    /** Reads the logs in a directory. The result is empty if it has none. */
     public static ClassLoadLog read(final Path directory) throws IOException {
-        final Set<String> classes = new HashSet<>();
+        return read(directory, "*");
+    }
+
+    /** Reads only the log of one process. */
+    public static ClassLoadLog read(final Path directory, final long pid) throws IOException {
+        return read(directory, Long.toString(pid));
+    }
+
+    private static ClassLoadLog read(final Path directory, final String pidGlob) throws IOException {
+        final List<String> classes = new ArrayList<>();
         final Set<Path> sources = new HashSet<>();
-        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, '*' + LOG_SUFFIX)) {
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, pidGlob + LOG_SUFFIX)) {
             for (final Path log : logs) {
                 final String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
                 final Set<String> initialized = INITIALIZED

@@ -17,6 +17,12 @@ import java.util.List;
  * @param commandLine the arguments of this process.
  */
 public record LaunchSettings(Path home, Path workDirectory, Terminal terminal, List<String> commandLine) {
+    /** The default parent of run folders, relative to the work directory. */
+    public static final Path RUNS = Path.of("results", "runs");
+
+    /** The cache, relative to the work directory. */
+    public static final Path CACHE = Path.of(".fizeau");
+
     private static final int DEFAULT_COLUMNS = 120;
 
     /** Creates the settings of a working tree, which holds its own run folders and caches. */
@@ -41,12 +47,12 @@ public record LaunchSettings(Path home, Path workDirectory, Terminal terminal, L
 
     /** Returns the default parent directory of run folders. It may not exist yet. */
     public Path runsDirectory() {
-        return workDirectory.resolve("results/runs");
+        return workDirectory.resolve(RUNS);
     }
 
     /** Returns the cache directory. It may not exist yet. */
     public Path cacheDirectory() {
-        return workDirectory.resolve(".fizeau");
+        return workDirectory.resolve(CACHE);
     }
 
     /** Returns the release or the working tree if the jar is in its lib or bench/target, and otherwise the current directory. */

@@ -10,6 +10,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.YamlFile;
 import io.fizeau.bench.coordinator.run.Pipeline;
+import io.fizeau.bench.coordinator.runfolder.PartFolder;
 import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.core.error.TransportException;
@@ -22,9 +23,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -35,6 +39,8 @@ import picocli.CommandLine.Spec;
  */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 final class ExperimentCommand implements Callable<Integer> {
+
+    private static final String PART = "--part";
 
     private final LaunchSettings settings;
     private final ExperimentKind kind;
@@ -69,9 +75,6 @@ final class ExperimentCommand implements Callable<Integer> {
 
     @Option(names = "--probed", hidden = true)
     private boolean isPathProbed;
-
-    @Option(names = "--part", hidden = true, split = "/")
-    private @Nullable List<Integer> part;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -110,6 +113,15 @@ final class ExperimentCommand implements Callable<Integer> {
             final String... footer) {
         final CommandSpec command = CommandSpec.forAnnotatedObject(new ExperimentCommand(settings, kind));
         command.name(kind.command()).usageMessage().description(description).footer(footer);
+        if (kind != ExperimentKind.SWEEP) {
+            command.addOption(OptionSpec.builder(PART)
+                    .paramLabel("I/N")
+                    .type(String.class)
+                    .description(
+                            "measure every N-th benchmark of JAR, from number I (0 to N - 1), as one job of a CI matrix;"
+                                    + " --out is then the run folder, in which 'fizeau show' merges the parts")
+                    .build());
+        }
         KeyOptions.add(command, ExperimentKeys.ofCommand(kind));
         return command.addPositional(positionalParameter(kind != ExperimentKind.SWEEP));
     }
@@ -153,12 +165,14 @@ final class ExperimentCommand implements Callable<Integer> {
                         yaml -> ExperimentYaml.read(yaml, blank, givenKeys).overriddenBy(options))
                 .orElse(options);
 
+        final Optional<PartFolder> part = part(experiment);
         final RunContext context = new RunContext(
                 settings,
-                Objects.requireNonNullElse(outputDirectory, settings.runsDirectory()),
+                part.map(PartFolder::directory)
+                        .orElse(Objects.requireNonNullElse(outputDirectory, settings.runsDirectory())),
                 isDryRun,
                 shouldWait,
-                dispatch(experiment));
+                dispatch(part));
         try {
             return new Pipeline(context, new PlanPrinter(context)).run(experiment);
         } catch (final ExperimentException e) {
@@ -169,6 +183,7 @@ final class ExperimentCommand implements Callable<Integer> {
 
     private static boolean isCode(final String name) {
         return ClassPath.parse(name).namesCode()
+                || Files.isDirectory(Path.of(name))
                 || (!Files.exists(Path.of(name)) && (name.startsWith("@") || name.contains(File.pathSeparator)));
     }
 
@@ -194,21 +209,37 @@ final class ExperimentCommand implements Callable<Integer> {
         return names.stream().findFirst().map(name -> YamlFile.of(Path.of(name)));
     }
 
-    private DispatchSettings dispatch(final Experiment experiment) {
-        if (part != null && experiment.jar().isEmpty()) {
+    private Optional<PartFolder> part(final Experiment experiment) {
+        final String text = spec.commandLine().getParseResult().matchedOptionValue(PART, "");
+        if (!spec.commandLine().getParseResult().hasMatchedOption(PART)) {
+            return Optional.empty();
+        }
+        if (experiment.jar().isEmpty()) {
             throw TransportException.badRequest("--part has no effect without a JAR");
         }
-        final List<Integer> numbers = Objects.requireNonNullElse(part, List.of(0, 1));
-        if (numbers.size() != 2 || numbers.get(0) < 0 || numbers.get(0) >= numbers.get(1)) {
+        if (experiment.has(ExperimentKeys.SLURM)) {
+            throw TransportException.badRequest("--part cannot be combined with --slurm, which makes its own parts");
+        }
+        final Matcher numbers = Pattern.compile("(\\d{1,9})/(\\d{1,9})").matcher(text);
+        if (!numbers.matches() || Integer.parseInt(numbers.group(1)) >= Integer.parseInt(numbers.group(2))) {
             throw TransportException.badRequest("--part takes I/N, with I from 0 to N - 1");
         }
+        if (outputDirectory == null) {
+            throw TransportException.badRequest("--part needs --out, which names the run folder of all parts");
+        }
+        final PartFolder part =
+                new PartFolder(outputDirectory, Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)));
+        part.requireUnused();
+        return Optional.of(part);
+    }
+
+    private DispatchSettings dispatch(final Optional<PartFolder> part) {
         return new DispatchSettings(
                 Optional.ofNullable(controlSocket),
                 Optional.ofNullable(resolvedExperiment),
                 List.copyOf(bundledPlugins),
                 expectsHeartbeat,
                 isPathProbed,
-                numbers.get(0),
-                numbers.get(1));
+                part);
     }
 }

@@ -60,8 +60,6 @@ import io.fizeau.bench.fork.fixture.PathSyntax;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.results.compare.GateOutcome;
-import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
@@ -73,6 +71,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Prints the plan of every kind of experiment, and selects the display of its progress. */
@@ -97,19 +96,6 @@ final class PlanPrinter implements RunListener {
         } else if (plan.rows() instanceof JarPlan rows) {
             printFolder(plan.experiment());
             printBenchmarks(plan.experiment(), rows);
-        }
-    }
-
-    @Override
-    public void onUnchanged(final Plan plan, final List<PreparedVariant> variants) {
-        redaction = RunRedaction.of(plan);
-        println("Nothing was measured: "
-                + variants.stream().map(variant -> variant.definition().build()).collect(Collectors.joining(" and "))
-                + " have identical code and settings.");
-        println("If you expected a change, build again. To measure them anyway, add --rounds " + Verdict.MIN_ROUNDS
-                + '.');
-        if (plan.checks().failOnRegression()) {
-            println("Regression gate: " + GateOutcome.PASSED + ". The code is unchanged.");
         }
     }
 
@@ -145,11 +131,22 @@ final class PlanPrinter implements RunListener {
         if (plan.rows() instanceof SuitePlan rows) {
             ThreadText.lines(rows).forEach(this::println);
         }
-        LabeledText.byReason("Not measured", plan.rows().skipped().entrySet().stream())
-                .forEach(entry -> println(entry.label() + ": " + entry.text()));
-        LabeledText.byReason("Not compared", plan.rows().uncompared().entrySet().stream())
-                .forEach(entry -> println(entry.label() + ": " + entry.text()));
+        printOmissions(plan);
         plan.rows().notes().forEach(note -> println("Note: " + note));
+    }
+
+    /** A jar can have hundreds of benchmarks, which only a dry run names. */
+    private void printOmissions(final Plan plan) {
+        final BiConsumer<String, Map<String, String>> printer =
+                (label, reasons) -> (plan.rows() instanceof JarPlan && !context.isDryRun()
+                                ? LabeledText.benchmarksByReason(label, reasons.entrySet().stream())
+                                : LabeledText.byReason(label, reasons.entrySet().stream()))
+                        .forEach(entry -> println(entry.label() + ": " + entry.text()));
+        if (plan.rows() instanceof JarPlan rows) {
+            printer.accept("Affected", rows.selectionReasons());
+        }
+        printer.accept("Not measured", plan.rows().skipped());
+        printer.accept("Not compared", plan.rows().uncompared());
     }
 
     private void printPath(final Plan plan) {

@@ -464,6 +464,14 @@ public final class ExperimentKeys {
             ValueType.FLAG,
             "",
             "ignore the iterations that the annotations of JAR declare: warm up until the score is steady, and measure for 1.5 s");
+    public static final ExperimentKey<Boolean> AFFECTED = register(
+            "affected",
+            FOR_JAR,
+            OptionGroup.SCHEDULE,
+            ValueType.FLAG,
+            "",
+            "run each benchmark of JAR briefly, and measure only those that load a class or name a file that differs (test impact analysis)");
+
     public static final ExperimentKey<String> BUILD_COMMAND = register(
             "buildCommand",
             FOR_JAR,
@@ -531,7 +539,7 @@ public final class ExperimentKeys {
             OptionGroup.SCHEDULE,
             ValueType.duration(Duration.ofSeconds(1), MAX_STEP_TIME).withDefault(Duration.ofSeconds(1)),
             "TIME",
-            "the measurement time of each fork, extended if a percentile needs more samplesor, unless it is set, to 50 RTTs");
+            "the measurement time of each fork, extended if a percentile needs more samples or, unless it is set, to 50 RTTs");
     public static final ExperimentKey<Duration> SWEEP_DURATION = register(
             "duration",
             FOR_SWEEP,

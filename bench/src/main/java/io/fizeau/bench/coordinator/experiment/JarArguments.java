@@ -113,6 +113,17 @@ public record JarArguments(
         }
     }
 
+    /** Returns {@link #passedOn} without the options that only observe a benchmark. */
+    public List<String> passedOnWithoutProfilers() {
+        final List<String> words = new ArrayList<>();
+        for (int i = 0; i < passedOn.size(); i += 2) {
+            if (!List.of("-prof", "-gc").contains(passedOn.get(i))) {
+                words.addAll(passedOn.subList(i, i + 2));
+            }
+        }
+        return words;
+    }
+
     /** Returns whether the regular expressions select a benchmark, by JMH's rules. */
     public boolean selects(final String benchmark) {
         final Predicate<String> matches =

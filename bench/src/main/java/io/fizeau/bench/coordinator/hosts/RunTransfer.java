@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.hosts;
 
+import io.fizeau.bench.coordinator.runfolder.GitIgnore;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class RunTransfer {
      */
     static List<Path> fetch(final HostShell host, final String script, final Path outputDirectory) throws IOException {
         if (!Files.isDirectory(outputDirectory)) {
-            Files.createDirectories(outputDirectory);
+            GitIgnore.createDirectories(outputDirectory);
         }
         final Path stagingDirectory = ScratchDirectory.create(outputDirectory, ".transfer-");
         try {

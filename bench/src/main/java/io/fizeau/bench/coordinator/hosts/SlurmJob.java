@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.hosts;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.bench.coordinator.runfolder.GitIgnore;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;
@@ -78,7 +79,7 @@ public record SlurmJob(
                 # After a requeue, discard the results of the previous attempt.
                 [ "${SLURM_RESTART_COUNT:-0}" = 0 ] || rm -rf %s/parts/$part
                 status=0
-                %s %s %s --out %s/parts/$part --seed $((%d + part)) %s || status=$?
+                %s %s %s --out %s%s --seed $((%d + part)) %s || status=$?
 
                 # A run detects a failed node long before SlurmdTimeout expires, so it requeues itself, at most three times.
                 # The last task's SLURM_JOB_ID would requeue the whole array.
@@ -97,6 +98,7 @@ public record SlurmJob(
                 jar.map(file -> ShellCommand.quoted(file) + " --part $part/" + parts)
                         .orElse(HOSTS_OPTIONS),
                 ShellCommand.quoted(folder.toString()),
+                jar.isPresent() ? "" : "/parts/$part",
                 seed,
                 ShellCommand.quoted(folder.resolve(PART_EXPERIMENT).toString()));
     }
@@ -113,7 +115,7 @@ public record SlurmJob(
         Slurm.requireInstalled();
         try {
             final Path jobScript = folder.resolve("job.sh");
-            Files.createDirectories(Objects.requireNonNull(folder.getParent()));
+            GitIgnore.createDirectories(Objects.requireNonNull(folder.getParent()));
             Files.createDirectory(folder);
             Files.createDirectory(folder.resolve("parts"));
             Files.createDirectory(folder.resolve("logs"));

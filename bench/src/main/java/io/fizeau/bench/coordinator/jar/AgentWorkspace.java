@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.agent.BenchmarkListMain;
+import io.fizeau.bench.agent.BriefRunMain;
 import io.fizeau.bench.agent.CpuThrottling;
 import io.fizeau.bench.agent.ForkExit;
 import io.fizeau.bench.agent.ForkFile;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 final class AgentWorkspace implements AutoCloseable {
     private static final List<Class<?>> AGENT_CLASSES = List.of(
             BenchmarkListMain.class,
+            BriefRunMain.class,
             CpuThrottling.class,
             ForkExit.class,
             ForkFile.class,
@@ -93,7 +95,7 @@ final class AgentWorkspace implements AutoCloseable {
     }
 
     /**
-     * Starts a main class of the agent with a variant's class path. It gets the directory as its argument.
+     * Starts a main class of the agent with a variant's class path and working directory. It gets the directory as its argument.
      *
      * @param jvm the executable and its options.
      */
@@ -110,7 +112,19 @@ final class AgentWorkspace implements AutoCloseable {
                 classPath.toString(),
                 mainClass.getName(),
                 directory.toString()));
-        return workspace.start(command, log(directory));
+        final ProcessBuilder builder = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log(directory).toFile());
+        variant.tree().ifPresent(tree -> {
+            builder.directory(tree.workingDirectory().toFile());
+            // Setting a value again could damage bytes that are invalid in the charset.
+            System.getenv().forEach((name, value) -> {
+                if (!tree.relocate(value).equals(value)) {
+                    builder.environment().put(name, tree.relocate(value));
+                }
+            });
+        });
+        return workspace.start(builder);
     }
 
     /** Terminates the remaining processes, and deletes the directory. */

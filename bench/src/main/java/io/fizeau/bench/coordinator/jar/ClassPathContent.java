@@ -9,6 +9,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -36,7 +38,12 @@ final class ClassPathContent {
             "(?i)(Manifest|Archiver|Ant)-Version|(Created|Built)-By|Build-(Jdk(-Spec)?|Date|Time(stamp)?|Revision)"
                     + "|Bnd-LastModified|Tool|Implementation-Build|SCM-Revision|Main-Class|Class-Path");
 
-    private static final Pattern JMH_CLASS = Pattern.compile("org\\.openjdk\\.jmh\\.(runner|util|profile)\\.");
+    /** Licence texts, and the sources that JMH's annotation processor leaves beside their classes. */
+    private static final Pattern BY_PRODUCT =
+            Pattern.compile("META-INF/(LICENSE|NOTICE|DEPENDENCIES)[^/]*|(.*/)?jmh_generated/[^/]*\\.java");
+
+    private static final Pattern JMH_CLASS =
+            Pattern.compile("org\\.openjdk\\.jmh\\.(annotations|infra|profile|results|runner|util)\\.");
     private static final Pattern CLASS_FILE_NAME = Pattern.compile("\\.class(?![A-Za-z.])");
 
     /** The checksums by binary name. A name can occur in several jars, whose order matters. */
@@ -53,6 +60,9 @@ final class ClassPathContent {
 
     /** JMH's compile commands, whose order varies between builds. */
     final Set<String> compilerHints = new HashSet<>();
+
+    /** The string literals of each class, except for JMH's. */
+    final Map<String, List<String>> strings = new HashMap<>();
 
     /** The classes that can find the class path's own files, and so read or run any of them. */
     final Set<String> classPathReaders = new HashSet<>();
@@ -75,6 +85,23 @@ final class ClassPathContent {
                 addJar(root);
             }
         }
+    }
+
+    /** Returns a text that is equal for two class paths only if their code finds the same classes and resources. */
+    String fingerprint() {
+        return List.of(
+                        new TreeMap<>(classes),
+                        new TreeMap<>(resources),
+                        new TreeSet<>(compilerHints),
+                        mavenMetadataReaders.isEmpty() ? Map.of() : new TreeMap<>(mavenMetadata))
+                .toString();
+    }
+
+    /** Returns whether a benchmark's project, which shares the first two parts of its package name, can find files beside its jar. */
+    boolean mayReadOtherFiles(final String benchmark) {
+        final String[] parts = benchmark.split("[.]", -1);
+        final String prefix = String.join(".", Arrays.copyOf(parts, Math.max(0, Math.min(2, parts.length - 2)))) + '.';
+        return classPathReaders.stream().anyMatch(name -> name.startsWith(prefix));
     }
 
     static boolean namesClassFile(final String text) {
@@ -104,7 +131,7 @@ final class ClassPathContent {
     private void add(final String path, final byte[] bytes) throws IOException {
         final String text = new String(bytes, StandardCharsets.ISO_8859_1);
         if (isClassAtItsOwnPath(path, text)) {
-            addClass(path, text);
+            addClass(path, text, bytes);
         } else if (path.equals(COMPILER_HINTS)) {
             compilerHints.addAll(
                     new String(bytes, StandardCharsets.UTF_8).lines().toList());
@@ -112,7 +139,8 @@ final class ClassPathContent {
             addManifest(new Manifest(new ByteArrayInputStream(bytes)));
         } else if (path.startsWith(MAVEN_DIRECTORY)) {
             addChecksum(mavenMetadata, path, text.replaceAll("(?m)^#.*\\R", ""));
-        } else if (!path.equals(ClassPath.BENCHMARK_LIST)) {
+        } else if (!path.equals(ClassPath.BENCHMARK_LIST)
+                && !BY_PRODUCT.matcher(path).matches()) {
             addChecksum(resources, path, text);
             hasResourceThatNamesClassFile |= !path.startsWith("META-INF/") && namesClassFile(text);
         }
@@ -128,12 +156,13 @@ final class ClassPathContent {
     }
 
     /** Strings and the names of called methods appear literally in the constant pool. */
-    private void addClass(final String path, final String content) {
+    private void addClass(final String path, final String content, final byte[] bytes) {
         final String name = CLASS_FILE.matcher(path).replaceAll("").replace('/', '.');
         addChecksum(classes, name, path + content);
         if (JMH_CLASS.matcher(name).lookingAt()) {
             return; // JMH reads the class path only to start its forks
         }
+        strings.computeIfAbsent(name, any -> new ArrayList<>()).addAll(ConstantPool.strings(bytes));
         if (content.contains("java.class.path") || content.contains("getCodeSource")) {
             classPathReaders.add(name);
         }

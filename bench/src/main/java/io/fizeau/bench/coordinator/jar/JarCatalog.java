@@ -89,8 +89,9 @@ record JarCatalog(
         try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), null);
                 InputStream in = loader.getResourceAsStream("jmh.properties")) {
             if (loader.findResource(ClassPath.BENCHMARK_LIST) == null) {
-                throw TransportException.badRequest(name + " is not a JMH jar: it has no " + ClassPath.BENCHMARK_LIST
-                        + ", which JMH's annotation processor writes");
+                throw TransportException.badRequest(
+                        name + " is not a JMH jar: it has no " + ClassPath.BENCHMARK_LIST
+                                + "; add the annotation processor jmh-generator-annprocess, which JDK 23 and later run only with -proc:full, and build from clean");
             }
             if (loader.findResource("org/openjdk/jmh/runner/Runner.class") == null) {
                 throw TransportException.badRequest(name + " lacks JMH: use the shaded jar, or add the libraries as in "

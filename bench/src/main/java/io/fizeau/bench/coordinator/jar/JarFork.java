@@ -1,13 +1,18 @@
 package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.agent.BenchmarkListMain;
+import io.fizeau.bench.agent.ForkFile;
+import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.agent.SliceGate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -32,6 +37,7 @@ record JarFork(
     /** For iterations with neither a count nor a time, where JMH's defaults would take 100 s per fork. */
     private static final Duration DEFAULT_TIME = Duration.ofMillis(500);
 
+    private static final Duration BRIEF_TIME = Duration.ofMillis(25);
     private static final int DEFAULT_MEASUREMENT_COUNT = 3;
     private static final int MAX_ADAPTIVE_COUNT = 30;
     private static final Duration TYPICAL_ADAPTIVE_WARM_UP = Duration.ofSeconds(3);
@@ -105,6 +111,41 @@ record JarFork(
 
     JarVariant variant() {
         return catalog.variant();
+    }
+
+    /** Returns a new list with the arguments that select the benchmark and its iterations. */
+    List<String> jmhArguments() {
+        final List<String> arguments = new ArrayList<>();
+        arguments.add('^' + Pattern.quote(benchmark.entry().getUsername()) + '$');
+        arguments.addAll(List.of("-bm", benchmark.mode().shortLabel(), "-jvm", benchmark.java(variant())));
+        arguments.addAll(warmUp.arguments("-wi", "-w", "-wbs"));
+        arguments.addAll(measurement.arguments("-i", "-r", "-bs"));
+        declaredTimeout.ifPresent(time -> arguments.addAll(List.of("-to", time.toMillis() + "ms")));
+        return arguments;
+    }
+
+    /** Returns a new list with the user's JVM options, as this variant's fork gets them. */
+    List<String> jvmOptions() {
+        return new ArrayList<>(variant().relocate(benchmark.jvmArgs(variant())));
+    }
+
+    /** Returns the settings of {@link JmhMain} with JMH's arguments and the benchmark's parameters. */
+    Properties settings(final List<String> jmhArguments) {
+        final Properties settings = new Properties();
+        ForkFile.putList(settings, JmhMain.ARGUMENT, jmhArguments);
+        benchmark.params().forEach((name, value) -> settings.setProperty(JmhMain.PARAM + name, value));
+        return settings;
+    }
+
+    /** Returns the settings of a run that only shows which classes the benchmark loads. Its second iteration follows a teardown. */
+    JarFork brief() {
+        return new JarFork(
+                catalog,
+                benchmark,
+                warmUp.withCount(0),
+                false,
+                new Iterations(2, BRIEF_TIME, measurement.batchSize()),
+                declaredTimeout);
     }
 
     /** Returns the time after which an iteration counts as hung. A benchmark may need JMH's interrupt to end an iteration. */

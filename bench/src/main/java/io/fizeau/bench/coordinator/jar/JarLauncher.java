@@ -8,7 +8,6 @@ import io.fizeau.bench.agent.SliceGate;
 import io.fizeau.bench.agent.WarmUpMonitor;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuTopology;
-import io.fizeau.bench.common.settings.ClassLoadLog;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.engine.ForkLauncher;
 import io.fizeau.bench.engine.ForkOutcome;
@@ -19,19 +18,15 @@ import io.fizeau.bench.engine.SliceTime;
 import io.fizeau.bench.engine.SlicedFork;
 import io.fizeau.core.host.Cgroups;
 import io.fizeau.results.run.Notes;
-import io.fizeau.results.run.RowKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
-import java.util.regex.Pattern;
 import org.openjdk.jmh.annotations.Mode;
 
 /** Starts the forks of a {@link JarPlan}, each with the JMH of its variant. Used by one thread. */
@@ -44,9 +39,6 @@ final class JarLauncher implements ForkLauncher {
 
     /** The slowest invocation in the lone forks of each scenario. Its control runs before its slices. */
     private final Map<String, Long> invocationNsByScenario = new HashMap<>();
-
-    /** The benchmarks of which any fork, even one of the control, may have met a changed class. */
-    private final Set<RowKey> affectedBenchmarks = new HashSet<>();
 
     private final JarPlan plan;
     private final AgentWorkspace workspace;
@@ -168,33 +160,16 @@ final class JarLauncher implements ForkLauncher {
                     directory,
                     fork,
                     plan.arguments().options(),
-                    folder,
-                    log -> isUnaffected(fork, log));
+                    folder);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start a fork: " + e.getMessage(), e);
         }
     }
 
-    private boolean isUnaffected(final JarFork fork, final ClassLoadLog log) {
-        final JarBenchmark benchmark = fork.benchmark();
-        if (plan.difference(fork)
-                .map(code ->
-                        code.mayAffect(log.loadedClasses(), benchmark.params().values()))
-                .orElse(true)) {
-            affectedBenchmarks.add(benchmark.key());
-        }
-        return !affectedBenchmarks.contains(benchmark.key());
-    }
-
     private Properties settings(
             final JarFork fork, final Path directory, final List<String> jmhOptions, final List<String> jvmOptions) {
         final JarBenchmark benchmark = fork.benchmark();
-        final List<String> arguments = new ArrayList<>();
-        arguments.add('^' + Pattern.quote(benchmark.entry().getUsername()) + '$');
-        arguments.addAll(List.of("-bm", benchmark.mode().shortLabel(), "-jvm", benchmark.java(fork.variant())));
-        arguments.addAll(fork.warmUp().arguments("-wi", "-w", "-wbs"));
-        arguments.addAll(fork.measurement().arguments("-i", "-r", "-bs"));
-        fork.declaredTimeout().ifPresent(time -> arguments.addAll(List.of("-to", time.toMillis() + "ms")));
+        final List<String> arguments = fork.jmhArguments();
         // The profilers nest in this order: the monitor must not time the gate, and the user's must not count the
         // monitor.
         arguments.addAll(jmhOptions);
@@ -202,16 +177,12 @@ final class JarLauncher implements ForkLauncher {
             arguments.addAll(List.of("-prof", WarmUpMonitor.class.getName() + ':' + directory));
         }
         arguments.addAll(plan.arguments().passedOn());
-        final List<String> jvmArgs = new ArrayList<>(benchmark.jvmArgs(fork.variant()));
-        jvmArgs.addAll(
-                plan.difference(fork).isPresent()
-                        ? List.of(ClassLoadLog.jvmOption(directory))
-                        : fork.variant().swap().jvmOptions(directory));
+        final List<String> jvmArgs = fork.jvmOptions();
+        jvmArgs.addAll(fork.variant().swap().jvmOptions(directory));
         jvmArgs.addAll(jvmOptions);
-        final Properties settings = new Properties();
-        ForkFile.putList(settings, JmhMain.ARGUMENT, arguments);
+        final Properties settings = fork.settings(arguments);
         ForkFile.putList(settings, JmhMain.JVM_OPTION, jvmArgs);
-        benchmark.params().forEach((name, value) -> settings.setProperty(JmhMain.PARAM + name, value));
+
         settings.setProperty(
                 WarmUpMonitor.QUOTA_STAT_FILE, Cgroups.ofThisProcess().quotaStatFile());
         if (fork.isAdaptive()) {

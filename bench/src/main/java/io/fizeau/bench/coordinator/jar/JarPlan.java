@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.jar;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ADAPTIVE;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AFFECTED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
@@ -12,6 +13,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
 import io.fizeau.bench.coordinator.experiment.JarArguments;
 import io.fizeau.bench.coordinator.plan.RoundPolicy;
 import io.fizeau.bench.coordinator.plan.RowPlan;
+import io.fizeau.bench.coordinator.runfolder.PartFolder;
 import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
@@ -42,34 +44,34 @@ import org.openjdk.jmh.annotations.Mode;
 
 /** The benchmarks that all variants have, and the settings of their forks. Immutable. */
 public final class JarPlan implements RowPlan {
-    /** From this duration of its first rounds, a plan offers {@code --adaptive}. */
+    /** From this duration of its first rounds, a plan offers {@code --affected} and {@code --adaptive}. */
     private static final Duration LONG_PLAN = Duration.ofMinutes(10);
 
     private final JarArguments arguments;
     private final Map<PlannedRow, JarFork> forks = new LinkedHashMap<>();
     private final Map<String, String> omissions = new LinkedHashMap<>();
     private final Map<String, String> uncompared = new LinkedHashMap<>();
-    private final Set<RowKey> redeclaredBenchmarks = new HashSet<>();
+    private final Map<String, String> selectionReasons = new LinkedHashMap<>();
+    private final Set<String> distinguishingParams = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
     private final Schedule schedule;
     private final String baseline;
-    private final Optional<CodeDifference> difference;
 
     /**
      * Plans a run. All variants use the iterations that the annotations of the last one declare.
      *
-     * @param difference empty if every benchmark must be measured.
+     * @param selection those benchmarks of this part that need a measurement; empty if all do.
      * @param dispatch selects every n-th benchmark. Its parts cover each benchmark once.
      * @throws TransportException if the variants have no selected benchmark in common.
      */
     JarPlan(
             final List<JarCatalog> catalogs,
-            final Optional<CodeDifference> difference,
+            final Optional<Selection> selection,
             final Experiment experiment,
             final RoundPolicy policy,
             final DispatchSettings dispatch) {
         this.arguments = experiment.jarArguments();
-        this.difference = difference;
+
         this.baseline = experiment.get(BASELINE);
         final Map<RowKey, Map<JarCatalog, JarBenchmark>> benchmarks = select(catalogs);
         final JarRows names = new JarRows(benchmarks.keySet());
@@ -79,19 +81,13 @@ public final class JarPlan implements RowPlan {
         benchmarks.forEach((key, byVariant) -> {
             final Optional<String> mismatch = mismatch(catalogs, byVariant);
             if (mismatch.isPresent()) {
-                (isInAll(key.benchmark(), catalogs) ? uncompared : omissions).put(names.name(key), mismatch.get());
+                addMismatch(catalogs, key.benchmark(), names.name(key), mismatch.get());
                 return;
             }
             final List<PlannedRow> rows =
                     addRows(key, names.name(key), byVariant, experiment.get(ADAPTIVE), policy.rounds());
             scenarios.add(rows);
-            if (byVariant.values().stream()
-                            .map(benchmark -> benchmark.entry().toLine())
-                            .distinct()
-                            .count()
-                    > 1) {
-                redeclaredBenchmarks.add(key);
-            }
+
             if (policy.isSliced()) {
                 rows.stream()
                         .flatMap(row -> fork(row).unslicedReason(arguments.options()).stream())
@@ -103,6 +99,8 @@ public final class JarPlan implements RowPlan {
         });
         validate(experiment, scenarios.size());
         final List<List<PlannedRow>> part = part(scenarios, dispatch);
+        selection.ifPresent(selected -> narrow(part, selected));
+        findDistinguishingParams(part);
         slicedRows.retainAll(part.stream().flatMap(List::stream).collect(Collectors.toSet()));
         schedule = new Schedule(
                 part,
@@ -113,7 +111,56 @@ public final class JarPlan implements RowPlan {
                 slicedRows,
                 slicedRows,
                 unslicedReasons);
-        addNotes(experiment);
+        addNotes(experiment, catalogs);
+    }
+
+    /** Only a new benchmark cannot hide a regression. A renamed one can. */
+    private void addMismatch(
+            final List<JarCatalog> catalogs, final String benchmark, final String name, final String reason) {
+        final List<String> owners = catalogs.stream()
+                .filter(catalog -> catalog.benchmarks().stream()
+                        .anyMatch(declared -> declared.name().equals(benchmark)))
+                .map(catalog -> catalog.variant().name())
+                .toList();
+        if (owners.size() == catalogs.size()) {
+            uncompared.put(name, reason);
+        } else if (owners.contains(
+                baseline.isEmpty() ? catalogs.get(0).variant().name() : baseline)) {
+            uncompared.put(name, reason + "; if it was renamed or removed on purpose, exclude it with '-- -e PATTERN'");
+        } else {
+            omissions.put(name, reason);
+        }
+    }
+
+    private void narrow(final List<List<PlannedRow>> scenarios, final Selection selection) {
+        for (final List<PlannedRow> scenario : List.copyOf(scenarios)) {
+            final PlannedRow row = scenario.get(0);
+            final String reason = selection.reasons().get(fork(row).benchmark().key());
+            if (reason == null) {
+                omissions.put(row.scenarioLabel(), selection.omissionReason());
+                scenarios.remove(scenario);
+            } else {
+                selectionReasons.put(row.scenarioLabel(), reason);
+            }
+        }
+    }
+
+    private void findDistinguishingParams(final List<List<PlannedRow>> scenarios) {
+        final Map<List<String>, Long> scheduled = countValues(scenarios.stream().map(rows -> fork(rows.get(0))));
+        countValues(forks.values().stream()).forEach((param, count) -> {
+            if (count > 1 && scheduled.getOrDefault(param, 0L) == 1) {
+                distinguishingParams.add(JarRows.paramName(param.get(1)));
+            }
+        });
+    }
+
+    /** Counts the values of each pair of a benchmark and a parameter. */
+    private static Map<List<String>, Long> countValues(final Stream<JarFork> forks) {
+        return forks.map(JarFork::benchmark)
+                .flatMap(benchmark -> benchmark.params().entrySet().stream()
+                        .map(param -> List.of(benchmark.declaration().name(), param.getKey(), param.getValue())))
+                .distinct()
+                .collect(Collectors.groupingBy(value -> value.subList(0, 2), Collectors.counting()));
     }
 
     private Optional<String> mismatch(final List<JarCatalog> catalogs, final Map<JarCatalog, JarBenchmark> byVariant) {
@@ -132,19 +179,26 @@ public final class JarPlan implements RowPlan {
                 .findFirst();
     }
 
-    private void addNotes(final Experiment experiment) {
-        difference
-                .filter(any -> !isUnchanged())
-                .ifPresent(
-                        code -> notes.add(
-                                "Only " + code.classCount()
-                                        + (code.classCount() == 1 ? " class differs" : " classes differ")
-                                        + ". A benchmark that loads no such class ends after one round, which shortens the run; --rounds measures all."));
+    private void addNotes(final Experiment experiment, final List<JarCatalog> catalogs) {
         if (!uncompared.isEmpty() && experiment.get(FAIL_ON_REGRESSION)) {
             notes.add(
                     "The gate cannot pass without what is not compared. After '--', set it with -bm, -t or -p, or exclude it with -e.");
         }
         final Duration duration = schedule.estimatedDuration();
+        if (duration.compareTo(LONG_PLAN) > 0
+                && !experiment.get(AFFECTED)
+                && catalogs.stream()
+                                .map(catalog -> catalog.variant().jvmSettings())
+                                .distinct()
+                                .count()
+                        == 1
+                && catalogs.stream()
+                                .map(catalog -> catalog.variant().definition().build())
+                                .distinct()
+                                .count()
+                        > 1) {
+            notes.add("--affected measures only the benchmarks that reach a changed class or file.");
+        }
         final Duration adaptiveDuration = schedule.estimatedDuration(row -> adaptiveTime(fork(row)));
         if (duration.compareTo(LONG_PLAN) > 0 && duration.dividedBy(adaptiveDuration) >= 2) {
             notes.add("--adaptive replaces the iterations of the annotations, and would take about "
@@ -187,12 +241,6 @@ public final class JarPlan implements RowPlan {
         return rows;
     }
 
-    private static boolean isInAll(final String benchmark, final List<JarCatalog> catalogs) {
-        return catalogs.stream()
-                .allMatch(catalog -> catalog.benchmarks().stream()
-                        .anyMatch(declared -> declared.name().equals(benchmark)));
-    }
-
     private void validate(final Experiment experiment, final int benchmarkCount) {
         if (forks.isEmpty()) {
             throw TransportException.badRequest(
@@ -226,11 +274,14 @@ public final class JarPlan implements RowPlan {
     private static List<List<PlannedRow>> part(
             final List<List<PlannedRow>> allScenarios, final DispatchSettings dispatch) {
         final List<List<PlannedRow>> scenarios = new ArrayList<>();
-        for (int i = dispatch.part(); i < allScenarios.size(); i += dispatch.partCount()) {
+        final int number = dispatch.part().map(PartFolder::number).orElse(0);
+        for (int i = number;
+                i < allScenarios.size();
+                i += dispatch.part().map(PartFolder::count).orElse(1)) {
             scenarios.add(allScenarios.get(i));
         }
         if (scenarios.isEmpty()) {
-            throw TransportException.badRequest("part " + dispatch.part() + " has no benchmark: use fewer parts");
+            throw TransportException.badRequest("part " + number + " has no benchmark: use fewer parts");
         }
         return scenarios;
     }
@@ -246,20 +297,13 @@ public final class JarPlan implements RowPlan {
     }
 
     @Override
-    public boolean isUnchanged() {
-        return uncompared.isEmpty()
-                && difference.filter(code -> code.classCount() == 0).isPresent()
-                && forks.values().stream()
-                        .allMatch(fork -> difference(fork)
-                                .filter(code -> !code.mayReadOtherFiles(
-                                        fork.benchmark().key().benchmark()))
-                                .isPresent());
+    public Set<String> distinguishingParams() {
+        return Set.copyOf(distinguishingParams);
     }
 
-    /** Returns the classes that could change a fork's result; empty if its benchmark must be measured anyway. */
-    Optional<CodeDifference> difference(final JarFork fork) {
-        return difference.filter(
-                any -> !redeclaredBenchmarks.contains(fork.benchmark().key()));
+    /** Maps each benchmark that {@code --affected} has selected to the reason. */
+    public Map<String, String> selectionReasons() {
+        return Collections.unmodifiableMap(selectionReasons);
     }
 
     @Override
@@ -298,7 +342,7 @@ public final class JarPlan implements RowPlan {
         return List.copyOf(notes);
     }
 
-    /** Maps each benchmark that some variant lacks to the variants that have it. */
+    /** Maps each benchmark that is new or not selected to the reason. */
     @Override
     public Map<String, String> skipped() {
         return Collections.unmodifiableMap(omissions);

@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.jar;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.agent.WarmUpMonitor;
-import io.fizeau.bench.common.settings.ClassLoadLog;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.source.JmhLog;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.options.Options;
@@ -41,22 +39,19 @@ final class JarProcess implements ForkProcess {
     private final JarFork fork;
     private final Options options;
     private final RunFolder folder;
-    private final Predicate<ClassLoadLog> isUnaffected;
 
     JarProcess(
             final Process process,
             final Path directory,
             final JarFork fork,
             final Options options,
-            final RunFolder folder,
-            final Predicate<ClassLoadLog> isUnaffected) {
+            final RunFolder folder) {
         this.process = process;
         this.processes = new ProcessTree(List.of(process.toHandle()));
         this.directory = directory;
         this.fork = fork;
         this.options = options;
         this.folder = folder;
-        this.isUnaffected = isUnaffected;
     }
 
     @Override
@@ -94,14 +89,14 @@ final class JarProcess implements ForkProcess {
         final ForkOutcome failure = new ForkOutcome(null, "", Map.of(), List.of(), Map.of(), startedAt, Instant.now());
 
         if (process.isAlive() || process.exitValue() != 0 || !Files.exists(ForkFile.RESULT.in(directory))) {
+            final String reason = log.hasForkExited()
+                    ? log.exitReason()
+                    : firstLine(ForkFile.FAILURE)
+                            .orElseGet(() -> JmhLog.exitReason(
+                                    process.isAlive() ? "unknown" : Integer.toString(process.exitValue()), output));
             return failure.withResult(
                     null,
-                    log.hasForkExited()
-                            ? log.exitReason()
-                            : firstLine(ForkFile.FAILURE)
-                                    .orElseGet(() -> JmhLog.exitReason(
-                                            process.isAlive() ? "unknown" : Integer.toString(process.exitValue()),
-                                            output)));
+                    fork.variant().tree().map(tree -> tree.explain(reason)).orElse(reason));
         }
         try {
             final Properties warmUp =
@@ -109,11 +104,7 @@ final class JarProcess implements ForkProcess {
             final RunResult result = JsonResults.read(ForkFile.RESULT.in(directory), fork.measurement(), warmUp);
             return failure.withResult(result, "")
                     .withNotes(notes(result, warmUp))
-                    .withNotes(fork.variant().swap().notes(directory))
-                    .withNotes(
-                            isUnaffected.test(ClassLoadLog.read(directory))
-                                    ? Map.of(Notes.CODE_UNCHANGED, "true")
-                                    : Map.of());
+                    .withNotes(fork.variant().swap().notes(directory));
         } catch (final IOException e) {
             return failure.withResult(null, "JMH's result cannot be read: " + e.getMessage());
         }

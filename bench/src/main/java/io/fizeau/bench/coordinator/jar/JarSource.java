@@ -1,8 +1,10 @@
 package io.fizeau.bench.coordinator.jar;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AFFECTED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BUILD_COMMAND;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
 
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
@@ -11,7 +13,6 @@ import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.Plan;
-import io.fizeau.bench.coordinator.plan.RoundPolicy;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.ForkJvm;
@@ -19,27 +20,30 @@ import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.coordinator.runfolder.VariantEntries;
 import io.fizeau.bench.coordinator.source.BenchmarkSource;
-import io.fizeau.bench.coordinator.source.CodeHash;
 import io.fizeau.bench.coordinator.source.ForkProfiler;
 import io.fizeau.bench.coordinator.source.MavenArtifacts;
 import io.fizeau.bench.coordinator.source.PreparedVariant;
 import io.fizeau.bench.coordinator.source.Revision;
+import io.fizeau.bench.coordinator.source.RevisionTree;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.coordinator.source.Testbed;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Variant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +61,10 @@ public final class JarSource implements BenchmarkSource {
     private final Experiment experiment;
     private final AgentWorkspace workspace;
     private final List<JarCatalog> catalogs = new ArrayList<>();
+    private final Map<List<Path>, ClassPathContent> contents = new HashMap<>();
+
+    /** The commit of each revision, by the name of its variant. */
+    private final Map<String, String> commits = new HashMap<>();
 
     /** Checks the variants of a jar's experiment. Their jars are located by {@link #catalog}. */
     public JarSource(final Experiment requested, final RunContext context) {
@@ -71,6 +79,14 @@ public final class JarSource implements BenchmarkSource {
                 !experiment.isDefault(BUILD_COMMAND)
                         && experiment.variants().stream().noneMatch(JarSource::isRevision),
                 "has no effect without a git revision as the baseline");
+        AFFECTED.rejectIf(
+                experiment.get(AFFECTED)
+                        && experiment.variants().stream()
+                                        .map(PlannedVariant::build)
+                                        .distinct()
+                                        .count()
+                                == 1,
+                "needs two builds to compare");
         try {
             this.workspace = new AgentWorkspace();
         } catch (final IOException e) {
@@ -148,41 +164,95 @@ public final class JarSource implements BenchmarkSource {
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
-        return (planned, policy, host) ->
-                new JarPlan(catalogs, difference(planned, policy), planned, policy, context.dispatch());
+        return (planned, policy, host) -> new JarPlan(catalogs, Optional.empty(), planned, policy, context.dispatch());
     }
 
-    /** A user who sets the rounds or a precision wants the scores, whatever has changed. */
-    private Optional<CodeDifference> difference(final Experiment planned, final RoundPolicy policy) {
-        try {
-            return policy.timeLimit().isEmpty() || planned.has(PRECISION)
-                    ? Optional.empty()
-                    : CodeDifference.of(
-                            catalogs.stream().map(JarCatalog::variant).toList());
-        } catch (final IOException e) {
-            throw unchecked(e);
-        }
-    }
-
-    /** A dry run uses the given jar in place of a revision that is not built. */
+    /** A dry run uses the given jar in place of a revision that is not built, unless its selection needs the revision. */
     private JarVariant locate(final PlannedVariant variant) throws IOException {
         final String build = variant.build();
         if (isCode(variant)) {
-            return new JarVariant(variant, entries(ClassPath.parse(build)), List.of(), "");
+            return new JarVariant(variant, entries(ClassPath.parse(build)), List.of(), Optional.empty());
         }
         if (!isRevision(variant)) {
             final List<Path> libraries = MavenArtifacts.resolve(build, List.of(), context.settings());
-            return new JarVariant(variant, entries, ShadedLibraries.like(entries, libraries, workspace), "");
+            return new JarVariant(
+                    variant, entries, ShadedLibraries.like(entries, libraries, workspace), Optional.empty());
         }
         final Revision revision = Revision.ofJar(build, jar, experiment.get(BUILD_COMMAND), context.revisionCache());
+        commits.put(variant.name(), revision.commit());
+        if (!revision.isBuilt() && context.isDryRun() && !experiment.get(AFFECTED)) {
+            return new JarVariant(variant, entries, List.of(), Optional.empty());
+        }
         final Supplier<List<Path>> builder =
                 () -> revision.buildClassPath(context.settings().terminal());
-        if (revision.isBuilt()) {
-            return new JarVariant(variant, builder.get(), List.of(), revision.commit());
-        }
         // The build would disturb another measurement.
-        return new JarVariant(
-                variant, context.isDryRun() ? entries : context.withLock(builder), List.of(), revision.commit());
+        final List<Path> code = revision.isBuilt() ? builder.get() : context.withLock(builder);
+        return new JarVariant(variant, code, List.of(), Optional.of(revision.tree()));
+    }
+
+    /** Each node of a Slurm job selects among its own benchmarks. */
+    @Override
+    public Plan select(final Plan plan) {
+        final Selection selection;
+        if (cannotDiffer(plan)) {
+            selection = new Selection(
+                    Map.of(),
+                    "the sides have identical code and settings; build again if you expected a change, or measure them with --rounds "
+                            + Verdict.MIN_ROUNDS + (experiment.get(AFFECTED) ? " and without --affected" : ""));
+        } else if (experiment.get(AFFECTED) && !experiment.has(SLURM)) {
+            selection = context.withLock(() -> selectAffected((JarPlan) plan.rows()));
+        } else {
+            return plan;
+        }
+        return new Plan(
+                plan.experiment(),
+                plan.host(),
+                plan.policy(),
+                new JarPlan(catalogs, Optional.of(selection), experiment, plan.policy(), context.dispatch()),
+                plan.checks());
+    }
+
+    /** A user who names one build twice, or sets the rounds or a precision, wants the scores. */
+    private boolean cannotDiffer(final Plan plan) {
+        final List<JarVariant> variants =
+                catalogs.stream().map(JarCatalog::variant).toList();
+        final boolean wantsScores =
+                variants.stream().map(JarVariant::classPath).distinct().count() < variants.size()
+                        || plan.policy().timeLimit().isEmpty()
+                        || experiment.has(PRECISION);
+        return (!wantsScores || experiment.get(AFFECTED))
+                && variants.stream().map(JarVariant::jvmSettings).distinct().count() == 1
+                && catalogs.stream().map(this::codeHash).distinct().count() == 1;
+    }
+
+    private Selection selectAffected(final JarPlan plan) {
+        final List<JarVariant> variants =
+                catalogs.stream().map(JarCatalog::variant).toList();
+        final CodeDifference difference = new CodeDifference(
+                variants,
+                variants.stream().map(variant -> content(variant.classPath())).toList());
+        try {
+            return new ImpactAnalysis(
+                            plan,
+                            difference,
+                            workspace,
+                            context.settings().terminal().onStandardError())
+                    .select();
+        } catch (final IOException e) {
+            throw unchecked(e);
+        } catch (final InterruptedException e) {
+            throw TransportException.interrupted(e);
+        }
+    }
+
+    private ClassPathContent content(final List<Path> classPath) {
+        return contents.computeIfAbsent(classPath, any -> {
+            try {
+                return new ClassPathContent(classPath);
+            } catch (final IOException e) {
+                throw unchecked(e);
+            }
+        });
     }
 
     @Override
@@ -190,7 +260,9 @@ public final class JarSource implements BenchmarkSource {
         for (final PlannedRow row : plan.schedule().rows()) {
             final JarFork fork = ((JarPlan) plan.rows()).fork(row);
             ForkJvm.checkStart(
-                    fork.benchmark().java(fork.variant()), fork.benchmark().jvmArgs(fork.variant()));
+                    fork.benchmark().java(fork.variant()),
+                    fork.jvmOptions(),
+                    fork.variant().workingDirectory());
         }
         final List<PreparedVariant> variants = new ArrayList<>();
         for (final JarCatalog catalog : catalogs) {
@@ -199,17 +271,43 @@ public final class JarSource implements BenchmarkSource {
                     definition,
                     definition.build() + ", JMH " + catalog.jmhVersion()
                             + (catalog.hasCompilerBlackholes() ? "" : " without compiler blackholes"),
-                    codeHash(catalog.variant()),
+                    codeHash(catalog),
                     List.of()));
         }
         return variants;
     }
 
-    private String codeHash(final JarVariant variant) {
-        final boolean isPlaceholder = isRevision(variant.definition())
-                && context.isDryRun()
-                && variant.code().equals(entries);
-        return isPlaceholder ? variant.commit() : CodeHash.of(List.of(variant.classPath()));
+    /**
+     * Returns a hash that two variants share only if their forks can reach the same files. A revision has its own tree, unless
+     * that equals the working tree; its resources may then still differ, in a timestamp.
+     */
+    private String codeHash(final JarCatalog catalog) {
+        final JarVariant variant = catalog.variant();
+        final List<Object> identity = new ArrayList<>();
+        identity.add(catalog.benchmarks().stream()
+                .map(benchmark -> benchmark.entry().toLine() + benchmark.params())
+                .sorted()
+                .toList());
+        final ClassPathContent content = content(variant.classPath());
+        if (!commits.containsKey(variant.name())) {
+            identity.add(content.fingerprint());
+            if (!variant.classPath().equals(entries)
+                    && catalog.benchmarks().stream()
+                            .anyMatch(benchmark -> content.mayReadOtherFiles(benchmark.name()))) {
+                identity.add(variant.definition().build());
+            }
+        } else if (variant.tree().filter(RevisionTree::equalsWorkingTree).isPresent()
+                && content.classes.equals(content(entries).classes)) {
+            identity.add(content(entries).fingerprint());
+        } else {
+            identity.add(commits.get(variant.name()));
+        }
+        return sha256(identity);
+    }
+
+    private static String sha256(final Object value) {
+        return HexFormat.of()
+                .formatHex(BuildInfo.sha256().digest(value.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
@@ -220,11 +318,11 @@ public final class JarSource implements BenchmarkSource {
             if (isCode(variant.definition()) || isRevision(variant.definition())) {
                 builds.put(
                         variant.name(),
-                        variant.commit().isEmpty()
-                                ? ClassPath.parse(variant.definition().build())
+                        commits.getOrDefault(
+                                variant.name(),
+                                ClassPath.parse(variant.definition().build())
                                         .toAbsolute()
-                                        .toString()
-                                : variant.commit());
+                                        .toString()));
             }
         }
         return plan.experiment()
@@ -278,7 +376,7 @@ public final class JarSource implements BenchmarkSource {
                             ? BuildInfo.sha256(variant.code().get(0))
                             : "",
                     Map.of("jmh", catalog.jmhVersion()));
-            return VariantEntries.of(variant.definition(), codeHash(variant), build, List.of());
+            return VariantEntries.of(variant.definition(), codeHash(catalog), build, List.of());
         } catch (final IOException e) {
             throw unchecked(e);
         }

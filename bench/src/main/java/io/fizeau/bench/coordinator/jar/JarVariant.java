@@ -2,9 +2,11 @@ package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
+import io.fizeau.bench.coordinator.source.RevisionTree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.openjdk.jmh.util.Utils;
 
 /**
@@ -13,9 +15,9 @@ import org.openjdk.jmh.util.Utils;
  * @param definition the name, the JDK and the JVM options, and the build as the user named it.
  * @param code the jars and directories with the benchmarks and JMH.
  * @param libraries the jars that precede them on the class path, and so replace their libraries.
- * @param commit the commit from which Fizeau built the code; empty if it did not.
+ * @param tree the tree in which Fizeau built the code; empty if it did not.
  */
-record JarVariant(PlannedVariant definition, List<Path> code, List<Path> libraries, String commit) {
+record JarVariant(PlannedVariant definition, List<Path> code, List<Path> libraries, Optional<RevisionTree> tree) {
     /** Copies the lists. */
     JarVariant {
         code = List.copyOf(code);
@@ -32,6 +34,26 @@ record JarVariant(PlannedVariant definition, List<Path> code, List<Path> librari
         final List<Path> classPath = new ArrayList<>(libraries);
         classPath.addAll(code);
         return classPath;
+    }
+
+    /** Returns the commit from which Fizeau built the code; empty if it did not. */
+    String commit() {
+        return tree.map(RevisionTree::commit).orElse("");
+    }
+
+    /** Returns the directory in which its forks run. */
+    Path workingDirectory() {
+        return tree.map(RevisionTree::workingDirectory).orElse(Path.of("").toAbsolutePath());
+    }
+
+    /** Returns JVM options whose absolute paths name this variant's own files. */
+    List<String> relocate(final List<String> jvmOptions) {
+        return tree.map(own -> jvmOptions.stream().map(own::relocate).toList()).orElse(jvmOptions);
+    }
+
+    /** Returns what the user has set for its JVM. */
+    List<Object> jvmSettings() {
+        return List.of(executable(), definition.jvmArgs());
     }
 
     String executable() {

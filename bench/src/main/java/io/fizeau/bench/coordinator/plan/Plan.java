@@ -16,6 +16,7 @@ import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.SkippedTransport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,8 +49,10 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
     /** Returns the names of the parameters that the user set with {@code -p} or {@code --arrivals}, as the rows spell them. */
     public List<String> selectedParams() {
         if (experiment.jar().isPresent()) {
-            return experiment.jarArguments().paramNames().stream()
-                    .map(JarRows::paramName)
+            return Stream.concat(
+                            experiment.jarArguments().paramNames().stream().map(JarRows::paramName),
+                            rows.distinguishingParams().stream())
+                    .distinct()
                     .sorted()
                     .toList();
         }
@@ -63,6 +66,16 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
             names.add(Params.ARRIVALS);
         }
         return List.copyOf(names);
+    }
+
+    /** Returns the benchmarks and transports that have no rows, as the manifest lists them. */
+    public List<SkippedTransport> skipped() {
+        return Stream.concat(
+                        rows.skipped().entrySet().stream()
+                                .map(entry -> new SkippedTransport(entry.getKey(), entry.getValue())),
+                        rows.uncompared().entrySet().stream()
+                                .map(entry -> new SkippedTransport(entry.getKey(), entry.getValue(), true)))
+                .toList();
     }
 
     /** Returns the traffic with which the path to the server's host is probed; empty if the user has stated it, or there is no such host. */

@@ -24,9 +24,9 @@ public interface RowPlan {
     /** Maps each transport or benchmark that is not measured, or only in part, to the reason. */
     Map<String, String> skipped();
 
-    /** Returns whether the variants are different builds with identical code and settings, so that nothing needs measuring. */
-    default boolean isUnchanged() {
-        return false;
+    /** Returns the parameters in which the scheduled rows differ only from rows that are not scheduled, so that their names need them. */
+    default Set<String> distinguishingParams() {
+        return Set.of();
     }
 
     /** Returns whether any row is compared with another. */
@@ -35,7 +35,7 @@ public interface RowPlan {
     /** Returns the IDs that {@code --metric} can select. */
     Set<String> comparableMetrics();
 
-    /** Maps each configuration that cannot be compared to the reason, if all variants have its benchmark. A gate then cannot pass. */
+    /** Maps each configuration that cannot be compared to the reason, unless its benchmark is new. A gate then cannot pass. */
     default Map<String, String> uncompared() {
         return Map.of();
     }

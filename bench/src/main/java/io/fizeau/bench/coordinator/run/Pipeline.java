@@ -21,6 +21,8 @@ import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.progress.EtaEstimator;
 import io.fizeau.bench.coordinator.progress.ExtraWork;
 import io.fizeau.bench.coordinator.progress.ProgressListeners;
+import io.fizeau.bench.coordinator.runfolder.PartFolder;
+import io.fizeau.bench.coordinator.runfolder.Redaction;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.coordinator.runfolder.RunRecorder;
@@ -90,11 +92,11 @@ public final class Pipeline {
                 HeartbeatInputStream.exitWithParent();
             }
 
-            final Plan plan = Planner.plan(source.experiment(), source.catalog(), host);
-            final List<PreparedVariant> variants = source.prepare(plan);
-            if (plan.rows().isUnchanged()) {
-                listener.onUnchanged(plan, variants);
-                return ExitStatus.OK;
+            final Plan fullPlan = Planner.plan(source.experiment(), source.catalog(), host);
+            final List<PreparedVariant> variants = source.prepare(fullPlan);
+            final Plan plan = source.select(fullPlan);
+            if (plan.rows().schedule().scenarios().isEmpty()) {
+                return reportUnmeasured(plan, source);
             }
             if (context.isDryRun()) {
                 return printPlan(plan, source, variants);
@@ -132,6 +134,25 @@ public final class Pipeline {
                 }
             });
         }
+    }
+
+    /** Only a part leaves a run folder, without which the merged run would be incomplete. */
+    private int reportUnmeasured(final Plan plan, final BenchmarkSource source) {
+        if (context.dispatch().part().isPresent() && !context.isDryRun()) {
+            try (GracefulShutdown shutdown = new GracefulShutdown()) {
+                measure(
+                        plan,
+                        source,
+                        context.outputDirectory(),
+                        () -> ProgressListeners.create(context.settings().terminal(), estimate(plan, source)),
+                        shutdown);
+            }
+        }
+        final Redaction redaction = RunRedaction.of(plan);
+        return ExitStatus.ofUnmeasured(
+                plan.skipped(),
+                plan.checks().failOnRegression() && !context.isDryRun(),
+                line -> context.out().println(redaction.redactText(line)));
     }
 
     private static EtaEstimator estimate(final Plan plan, final BenchmarkSource source) {
@@ -245,6 +266,7 @@ public final class Pipeline {
             final Plan plan, final BenchmarkSource source, final Path parent, final Instant startedAt) {
         final RunFolder folder =
                 RunFolder.create(parent, startedAt, plan.experiment().label(), RunRedaction.of(plan));
+        context.dispatch().part().ifPresent(PartFolder::declare);
         final Optional<Path> file = context.dispatch().storedExperiment();
         try {
             folder.writeExperiment(

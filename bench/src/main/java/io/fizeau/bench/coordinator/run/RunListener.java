@@ -11,9 +11,6 @@ public interface RunListener {
     /** Reports a plan that this process does not measure, because of a dry run or a Slurm job. */
     default void onPlan(final Plan plan, final List<PreparedVariant> variants, final EtaEstimator eta) {}
 
-    /** Reports that nothing is measured, because the variants have identical code and settings. */
-    default void onUnchanged(final Plan plan, final List<PreparedVariant> variants) {}
-
     /**
      * Reports that this process holds the lock, and starts to measure.
      *

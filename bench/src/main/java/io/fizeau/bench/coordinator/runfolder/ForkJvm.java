@@ -9,6 +9,7 @@ import io.fizeau.results.run.JvmDescription;
 import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,8 +42,8 @@ public final class ForkJvm {
     private static final Set<String> ALWAYS_RECORDED_FLAGS = Set.of(
             "MaxHeapSize", "InitialHeapSize", "MaxDirectMemorySize", "AlwaysPreTouch", "UseTransparentHugePages");
 
-    /** The commands that have started a JVM for this process, so that each is tried only once. */
-    private static final Set<List<String>> STARTED_COMMANDS = ConcurrentHashMap.newKeySet();
+    /** The commands that have started a JVM for this process, with their directories, so that each is tried only once. */
+    private static final Set<List<Object>> STARTED_COMMANDS = ConcurrentHashMap.newKeySet();
 
     /** The JVM reads this variable after its command line, and the other option variables before it. */
     private static final String OVERRIDING_VARIABLE = "_JAVA_OPTIONS";
@@ -66,21 +67,26 @@ public final class ForkJvm {
 
     /** Starts a JVM unless that was done before, and throws a {@link TransportException} if it fails, or ignores an option. */
     public static void checkStart(final String java, final List<String> options) {
+        checkStart(java, options, Path.of("").toAbsolutePath());
+    }
+
+    /** The same in another working directory. */
+    public static void checkStart(final String java, final List<String> options, final Path directory) {
         final List<String> command =
                 Stream.concat(Stream.of(java), options.stream()).toList();
-        if (!STARTED_COMMANDS.contains(command)) {
-            requireStart(command);
-            STARTED_COMMANDS.add(command);
+        if (!STARTED_COMMANDS.contains(List.of(command, directory))) {
+            requireStart(command, directory);
+            STARTED_COMMANDS.add(List.of(command, directory));
         }
     }
 
     /** Starts a JVM, and checks that it runs with the options of its command line. */
-    private static void requireStart(final List<String> jvmCommand) {
+    private static void requireStart(final List<String> jvmCommand, final Path directory) {
         final List<String> options = jvmCommand.subList(1, jvmCommand.size());
-        final Map<String, FinalFlag> flags = finalFlags(jvmCommand, true);
+        final Map<String, FinalFlag> flags = finalFlags(jvmCommand, directory, true);
         final String overridingOptions = System.getenv(OVERRIDING_VARIABLE);
         if (overridingOptions != null) {
-            finalFlags(jvmCommand, false).forEach((name, flag) -> {
+            finalFlags(jvmCommand, directory, false).forEach((name, flag) -> {
                 if (flag.isFromCommandLine()
                         && !flag.value().equals(flags.getOrDefault(name, flag).value())) {
                     throw overridden(name + '=' + flag.value());
@@ -119,8 +125,11 @@ public final class ForkJvm {
                 + "' overrides " + setting + " of client and server: unset it, and use --jvm-args");
     }
 
-    private static Map<String, FinalFlag> finalFlags(final List<String> jvmCommand, final boolean inheritsOverrides) {
-        final ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(jvmCommand)).redirectErrorStream(true);
+    private static Map<String, FinalFlag> finalFlags(
+            final List<String> jvmCommand, final Path directory, final boolean inheritsOverrides) {
+        final ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(jvmCommand))
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
         builder.command().addAll(List.of("-XX:+PrintFlagsFinal", "-version"));
         if (!inheritsOverrides) {
             builder.environment().remove(OVERRIDING_VARIABLE);

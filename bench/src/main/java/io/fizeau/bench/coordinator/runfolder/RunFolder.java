@@ -124,7 +124,7 @@ public final class RunFolder {
         checkWritable(runsDirectory);
         final String name = name(startedAt, label);
         try {
-            Files.createDirectories(runsDirectory);
+            GitIgnore.createDirectories(runsDirectory);
             for (int attempt = 1; ; attempt++) {
                 final Path path = runsDirectory.resolve(attempt == 1 ? name : name + '-' + attempt);
                 try {

@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.runfolder;
 
 import io.fizeau.bench.coordinator.plan.Plan;
-import io.fizeau.bench.coordinator.plan.RowPlan;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.RunWriter;
@@ -68,14 +67,14 @@ public final class RunRecorder implements RunWriter {
      *
      * @param baseline the selected baseline; empty for the first variant or value.
      * @param selectedParams the names of the parameters that the user set.
-     * @param omissions maps what is not measured to the reason.
+     * @param omissions what is not measured.
      */
     public RunRecorder(
             final RunFolder folder,
             final Schedule schedule,
             final String baseline,
             final List<String> selectedParams,
-            final Map<String, String> omissions,
+            final List<SkippedTransport> omissions,
             final RunMetadata metadata) {
         this.folder = folder;
         this.schedule = schedule;
@@ -87,7 +86,7 @@ public final class RunRecorder implements RunWriter {
                 : Suites.descriptors(schedule.rows().stream()
                         .collect(Collectors.toMap(PlannedRow::benchmark, PlannedRow::params, (first, other) -> first)));
         this.plannedRounds = schedule.rounds();
-        omissions.forEach((spec, reason) -> skipped.add(new SkippedTransport(spec, reason)));
+        skipped.addAll(omissions);
         metadata.hostManifests().stream()
                 .skip(1)
                 .forEach(remoteManifest -> tryWrite(() -> folder.writeRemoteManifest(remoteManifest)));
@@ -97,13 +96,8 @@ public final class RunRecorder implements RunWriter {
 
     /** Creates the recorder of a plan, and writes the initial manifest. */
     public static RunRecorder of(final RunFolder folder, final Plan plan, final RunMetadata metadata) {
-        final RowPlan rows = plan.rows();
-        final RunRecorder recorder = new RunRecorder(
-                folder, plan.schedule(), rows.baseline(), plan.selectedParams(), rows.skipped(), metadata);
-        // These entries keep a later gate from passing.
-        rows.uncompared()
-                .forEach((benchmark, reason) -> recorder.skipped.add(new SkippedTransport(benchmark, reason, true)));
-        return recorder;
+        return new RunRecorder(
+                folder, plan.schedule(), plan.rows().baseline(), plan.selectedParams(), plan.skipped(), metadata);
     }
 
     /** Returns the rows that have at least one stored result. */

@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.runner;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.runfolder.GitIgnore;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
@@ -59,7 +60,7 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
         }
         try {
             if (result.isPassed()) {
-                Files.createDirectories(directory);
+                GitIgnore.createDirectories(directory);
                 AtomicFile.write(file(spec), JSON.writeValueAsBytes(result));
             } else {
                 Files.deleteIfExists(file(spec));

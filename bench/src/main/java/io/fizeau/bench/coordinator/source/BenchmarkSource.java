@@ -33,6 +33,14 @@ public interface BenchmarkSource extends AutoCloseable {
      */
     List<PreparedVariant> prepare(Plan plan);
 
+    /**
+     * Returns a prepared plan without the rows that need no measurement, which may be all. It may run benchmarks briefly, under
+     * the lock.
+     */
+    default Plan select(final Plan plan) {
+        return plan;
+    }
+
     /** Returns the estimated time of the conformance tests that the prepared plan needs on this host. */
     default Duration checkTime() {
         return Duration.ZERO;

@@ -27,20 +27,32 @@ public final class CodeHash {
     public static String of(final List<List<Path>> classPaths) {
         final MessageDigest digest = BuildInfo.sha256();
         for (final List<Path> classPath : classPaths) {
-            final Map<String, Long> checksums = new TreeMap<>();
-            for (final Path root : classPath) {
-                try {
-                    addChecksums(root, checksums);
-                } catch (final IOException e) {
-                    throw TransportException.badRequest(root + " cannot be read: " + e.getMessage(), e);
-                }
-            }
+            final Map<String, Long> checksums = checksums(classPath);
             checksums
                     .keySet()
                     .removeIf(name -> name.startsWith("META-INF/maven/") || name.equals("META-INF/MANIFEST.MF"));
             digest.update(checksums.toString().getBytes(StandardCharsets.UTF_8));
         }
         return HexFormat.of().formatHex(digest.digest());
+    }
+
+    /** Returns the CRC-32 of each file of a class path, by name. Fails like {@link #of}. */
+    public static Map<String, Long> checksums(final List<Path> classPath) {
+        final Map<String, Long> checksums = new TreeMap<>();
+        for (final Path root : classPath) {
+            try {
+                addChecksums(root, checksums);
+            } catch (final IOException e) {
+                throw TransportException.badRequest(root + " cannot be read: " + e.getMessage(), e);
+            }
+        }
+        return checksums;
+    }
+
+    static long checksum(final Path file) throws IOException {
+        final CRC32 crc = new CRC32();
+        crc.update(Files.readAllBytes(file));
+        return crc.getValue();
     }
 
     private static void addChecksums(final Path root, final Map<String, Long> checksums) throws IOException {
@@ -53,9 +65,7 @@ public final class CodeHash {
         } else if (Files.isDirectory(root)) {
             try (Stream<Path> files = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
                 for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                    final CRC32 crc = new CRC32();
-                    crc.update(Files.readAllBytes(file));
-                    checksums.merge(root.relativize(file).toString(), crc.getValue(), CodeHash::combine);
+                    checksums.merge(root.relativize(file).toString(), checksum(file), CodeHash::combine);
                 }
             }
         }

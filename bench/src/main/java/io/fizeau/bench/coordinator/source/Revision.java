@@ -3,7 +3,9 @@ package io.fizeau.bench.coordinator.source;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.experiment.ClassPath;
 import io.fizeau.bench.coordinator.runfolder.GitCommand;
+import io.fizeau.bench.coordinator.runfolder.GitIgnore;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.File;
 import java.io.IOException;
@@ -14,18 +16,18 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A revision of a git repository, and the code that it builds. The build runs in a temporary clone, which leaves the working
- * tree and git's files untouched. The code is cached by commit. Used by one thread.
+ * A revision of a git repository, and the code that it builds. The build runs in a clone, which leaves the working
+ * tree, git's files and Maven's installed artifacts untouched. The built tree is cached by commit; of Fizeau, only its jar. Used by one thread.
  *
  * @param name the user's name for the revision.
  * @param commit the commit hash.
@@ -36,7 +38,13 @@ import java.util.stream.Stream;
  */
 public record Revision(String name, String commit, Path root, ClassPath code, String command, Path directory) {
     /** The file that lists the cached class path. It is written last. */
-    private static final String INDEX = "classpath";
+    private static final String INDEX = "class-path";
+
+    /** The file with the command that has built the tree. */
+    private static final String COMMAND = "command";
+
+    /** Of all places in a clone, no build looks for sources here. */
+    private static final String AGGREGATOR = ".git/revision-pom.xml";
 
     /** A version with its qualifiers, such as {@code -4.0.0.RC1}, {@code -2.0-beta-3-SNAPSHOT} or {@code -1.2-5-g3f2a1c}. */
     private static final Pattern VERSION = Pattern.compile(
@@ -44,6 +52,9 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
 
     /** A jar in the layout of a Maven repository. The group is its artifact ID. */
     private static final Pattern INSTALLED_SNAPSHOT = Pattern.compile(".*/([^/]+)/[^/]+-SNAPSHOT/[^/]+");
+
+    /** A submodule in the output of {@code git ls-files --stage -z}. The groups are its commit and its path. */
+    private static final Pattern SUBMODULE = Pattern.compile("(?<![^\\x00])160000 (\\w+) 0\t([^\\x00]+)");
 
     private static final String FIZEAU_BUILD =
             "JAVA_HOME=\"$FIZEAU_JAVA_HOME\" sh ./mvnw -B -ntp -Dfast -pl bench -am package";
@@ -93,11 +104,12 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         final String commit = commit(name, root);
         final ClassPath relativeCode = realCode.map(path -> path.startsWith(root) ? root.relativize(path) : path);
         final String buildHash = Integer.toHexString(Objects.hash(relativeCode.toString(), command));
-        return new Revision(name, commit, root, relativeCode, command, cache.resolve(commit + '-' + buildHash));
+        return new Revision(
+                name, commit, root, relativeCode, command, realPath(cache).resolve(commit + '-' + buildHash));
     }
 
     /** Also accepts a wildcard, which is no file. */
-    private static Path realPath(final Path path) {
+    static Path realPath(final Path path) {
         try {
             return path.toFile().getCanonicalFile().toPath();
         } catch (final IOException e) {
@@ -150,36 +162,38 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
                 .toList();
     }
 
+    /** Returns the built tree of a user's project, after {@link #buildClassPath}. */
+    public RevisionTree tree() {
+        return new RevisionTree(
+                realPath(clonePath()),
+                root,
+                commit,
+                String.join("\n", TemporaryWorkspace.lines(directory.resolve(COMMAND))));
+    }
+
+    /** The clone has the name of the working tree, from which Gradle derives those of its jars. */
+    private Path clonePath() {
+        return directory.resolve("tree").resolve(Objects.toString(root.getFileName(), "root"));
+    }
+
+    /** The build runs where its forks will, because it may write absolute paths. */
     private void buildInClone(final Terminal terminal) {
-        try (TemporaryWorkspace workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-revision"))) {
-            Files.createDirectories(directory);
+        final Path scratch = clonePath().getParent();
+        try {
+            GitIgnore.createDirectories(directory);
+            ScratchDirectory.recreate(scratch);
             Files.deleteIfExists(log());
             terminal.out()
                     .println("Building " + name + " (" + shortCommit() + "); the code and the log are cached in "
                             + directory);
-            final Path clone = workspace.root().toRealPath().resolve("source");
-            run(
-                    workspace,
-                    terminal,
-                    new ProcessBuilder(
-                            "git", "clone", "-q", "--shared", "--no-checkout", root.toString(), clone.toString()));
-            if (Files.exists(clone.resolve(".git/shallow"))) {
-                // The clone of a shallow repository shares no objects, and has only those of its local branches.
-                run(
-                        workspace,
-                        terminal,
-                        new ProcessBuilder(
-                                "git", "-C", clone.toString(), "fetch", "-q", "--depth=1", "origin", commit));
+            try (TemporaryWorkspace workspace = new TemporaryWorkspace(scratch)) {
+                final Path clone = realPath(clonePath());
+                checkOut(workspace, terminal, root, clone, commit);
+                final MavenProjects projects = new MavenProjects(clone);
+                final Optional<String> defaultCommand = prepareDefaultBuild(clone, projects);
+                run(workspace, terminal, build(clone, command.isEmpty() ? defaultCommand : Optional.of(command)));
+                writeIndex(command.equals(FIZEAU_BUILD) ? keepJar(clone) : keepTree(workspace, clone, projects));
             }
-            run(
-                    workspace,
-                    terminal,
-                    new ProcessBuilder("git", "-C", clone.toString(), "checkout", "-q", "--detach", commit));
-            final ProcessBuilder build = command.isEmpty() ? defaultBuild(clone) : shell(clone, command);
-            Files.writeString(log(), "$ " + build.command().get(2) + '\n', StandardOpenOption.APPEND);
-            build.environment().put("FIZEAU_JAVA_HOME", System.getProperty("java.home"));
-            run(workspace, terminal, build);
-            cache(clone);
         } catch (final IOException e) {
             throw ExternalBuild.unusableBuildError(
                     name, '(' + shortCommit() + ") cannot be built: " + e.getMessage(), e);
@@ -188,80 +202,168 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         }
     }
 
-    /** Returns the build of the outermost project above the jar. */
-    private ProcessBuilder defaultBuild(final Path clone) throws IOException {
+    /** Clones a commit, with those of its submodules that the repository has checked out. */
+    private void checkOut(
+            final TemporaryWorkspace workspace,
+            final Terminal terminal,
+            final Path repository,
+            final Path clone,
+            final String hash)
+            throws IOException, InterruptedException {
+        run(workspace, terminal, git(repository, "clone", "-q", "--shared", "--no-checkout", ".", clone.toString()));
+        if (Files.exists(clone.resolve(".git/shallow"))) {
+            // The clone of a shallow repository shares no objects, and has only those of its local branches.
+            run(workspace, terminal, git(clone, "fetch", "-q", "--depth=1", "origin", hash));
+        }
+        run(workspace, terminal, git(clone, "checkout", "-q", "--detach", hash));
+        for (final MatchResult submodule : SUBMODULE
+                .matcher(GitCommand.run(clone, "ls-files", "--stage", "-z"))
+                .results()
+                .toList()) {
+            final Path checkedOut = repository.resolve(submodule.group(2));
+            if (Files.exists(checkedOut.resolve(".git"))) {
+                checkOut(workspace, terminal, checkedOut, clone.resolve(submodule.group(2)), submodule.group(1));
+            }
+        }
+    }
+
+    private static ProcessBuilder git(final Path repository, final String... arguments) {
+        final ProcessBuilder builder = new ProcessBuilder("git", "-C", repository.toString());
+        builder.command().addAll(List.of(arguments));
+        return builder;
+    }
+
+    private ProcessBuilder build(final Path clone, final Optional<String> shellCommand) throws IOException {
+        final String text = shellCommand.orElseThrow(
+                () -> new IOException("it has no Maven or Gradle project: give the command with --build-command"));
+        Files.writeString(log(), "$ " + text + '\n', StandardOpenOption.APPEND);
+        Files.writeString(directory.resolve(COMMAND), text);
+        final ProcessBuilder build = new ProcessBuilder("sh", "-c", text).directory(clone.toFile());
+        build.environment().put("FIZEAU_JAVA_HOME", System.getProperty("java.home"));
+        // The user's next build would otherwise use the revision's snapshots.
+        build.environment().merge("MAVEN_OPTS", "-Dmaven.install.skip=true", (old, added) -> old + ' ' + added);
+        return build;
+    }
+
+    /** Returns the command that builds the outermost project above the jar from the root, and writes the files that it needs. */
+    private Optional<String> prepareDefaultBuild(final Path clone, final MavenProjects projects) throws IOException {
         Path project = clone;
-        for (final Path segment : code.paths().stream()
-                .filter(path -> !path.isAbsolute())
-                .findFirst()
-                .orElseThrow()) {
+        for (final Path segment : firstOwnPath()) {
             if (containsAny(project, "pom.xml")) {
-                return shell(project, (containsAny(project, "mvnw") ? "sh ./mvnw" : "mvn") + " -B -DskipTests package");
+                return Optional.of(inDirectory(clone.relativize(project), prepareMaven(clone, project, projects)));
             }
             if (containsAny(project, "settings.gradle", "settings.gradle.kts", "build.gradle", "build.gradle.kts")) {
-                return shell(
-                        project, (containsAny(project, "gradlew") ? "sh ./gradlew" : "gradle") + " --no-daemon jmhJar");
+                return Optional.of(inDirectory(
+                        clone.relativize(project),
+                        (containsAny(project, "gradlew") ? "sh ./gradlew" : "gradle") + " --no-daemon jmhJar"));
             }
             project = project.resolve(segment);
         }
-        throw new IOException("it has no Maven or Gradle project: give the command with --build-command");
+        return Optional.empty();
+    }
+
+    private String prepareMaven(final Path clone, final Path project, final MavenProjects projects) throws IOException {
+        // Maven searches the parents for its configuration, and must not find that of the tree that contains the cache.
+        Files.createDirectories(clone.resolve(".mvn"));
+        final String maven = (containsAny(project, "mvnw") ? "sh ./mvnw" : "mvn") + " -B -DskipTests package";
+        final List<Path> modules = projects.standaloneModules(project, clone.resolve(firstOwnPath()));
+        if (modules.isEmpty()) {
+            return maven;
+        }
+        MavenProjects.writeAggregator(clone.resolve(AGGREGATOR), modules);
+        return maven + " -f " + project.relativize(clone.resolve(AGGREGATOR));
+    }
+
+    private Path firstOwnPath() {
+        return code.paths().stream()
+                .filter(path -> !path.isAbsolute())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String inDirectory(final Path directory, final String command) {
+        return directory.toString().isEmpty()
+                ? command
+                : "(cd " + ShellCommand.quoted(directory.toString()) + " && " + command + ')';
     }
 
     private static boolean containsAny(final Path directory, final String... files) {
         return Stream.of(files).anyMatch(file -> Files.exists(directory.resolve(file)));
     }
 
-    private static ProcessBuilder shell(final Path directory, final String command) {
-        return new ProcessBuilder("sh", "-c", command).directory(directory.toFile());
+    private List<Path> keepJar(final Path clone) throws IOException {
+        return List.of(Files.move(
+                builtEntries(clone).get(0),
+                realPath(directory).resolve("benchmarks.jar"),
+                StandardCopyOption.REPLACE_EXISTING));
     }
 
-    /** Copies the entries that are in the clone. The others are libraries, which stay in the build tool's cache. */
-    private void cache(final Path clone) throws IOException {
-        final List<String> lines = new ArrayList<>();
-        for (final Path entry : builtEntries(clone)) {
-            if (!entry.startsWith(clone)) {
-                requireLibrary(entry, clone);
-                lines.add(entry.toString());
-                continue;
+    private List<Path> keepTree(final TemporaryWorkspace workspace, final Path clone, final MavenProjects projects)
+            throws IOException {
+        // Git would neither ignore nor clean a repository within the user's.
+        final Path trash = ScratchDirectory.create(workspace.root(), "git");
+        Files.move(clone.resolve(".git"), trash.resolve(".git"));
+        ScratchDirectory.delete(trash);
+        final List<Path> entries = builtEntries(clone);
+        for (final Path entry : entries) {
+            if (!entry.startsWith(directory)) {
+                requireLibrary(entry, projects);
             }
-            final Path copies = directory.resolve("files");
-            try (Stream<Path> files = Files.walk(entry)) {
-                for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                    final Path copy = copies.resolve(clone.relativize(file));
-                    Files.createDirectories(copy.resolveSibling(""));
-                    Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-                }
-            }
-            lines.add(directory
-                    .relativize(copies.resolve(clone.relativize(entry)))
-                    .toString());
         }
+        requireOwnClasses(entries, clone, projects);
+        Files.createDirectories(tree().workingDirectory());
+        workspace.keep();
+        return entries;
+    }
+
+    private void writeIndex(final List<Path> entries) throws IOException {
+        final Path here = realPath(directory);
+        final List<String> lines = entries.stream()
+                .map(entry -> (entry.startsWith(here) ? here.relativize(entry) : entry).toString())
+                .toList();
         Files.move(
                 Files.write(Files.createTempFile(directory, INDEX, ".tmp"), lines),
                 directory.resolve(INDEX),
                 StandardCopyOption.ATOMIC_MOVE);
     }
 
+    private void requireOwnClasses(final List<Path> entries, final Path clone, final MavenProjects projects)
+            throws IOException {
+        List<Path> candidate;
+        try {
+            candidate = code.map(root::resolve).entries(Path.of(""));
+        } catch (final IOException e) {
+            candidate = List.of(); // the caller reports it
+        }
+        final Optional<Path> source = new ForeignClasses(tree()).findSource(entries, candidate);
+        if (source.isPresent()) {
+            throw new IOException("its class path has " + clone.relativize(source.get())
+                    + " from another build, such as an installed snapshot: "
+                    + projects.projectOf(source.get())
+                            .flatMap(library -> projects.projectOf(clone.resolve(firstOwnPath()))
+                                    .map(jar -> mavenAdvice(clone.relativize(library), clone.relativize(jar))))
+                            .orElse("give a --build-command that compiles that file, and uses its classes"));
+        }
+    }
+
+    private static String mavenAdvice(final Path library, final Path benchmarks) {
+        final String maven = "mvn -B -DskipTests -Dmaven.repo.local=\"$PWD/../repository\" -Dmaven.install.skip=false";
+        return "build both with a repository of their own, by --build-command "
+                + ShellCommand.quoted(maven + " -f " + library.resolve("pom.xml") + " install && " + maven + " -f "
+                        + benchmarks.resolve("pom.xml") + " package");
+    }
+
     /** Rejects an entry outside the clone that is the project's own code, because both sides would share it. */
-    private void requireLibrary(final Path entry, final Path clone) throws IOException {
+    private void requireLibrary(final Path entry, final MavenProjects projects) throws IOException {
         // A build tool may keep its cache in a hidden directory of the working tree.
         if (entry.startsWith(root) && !root.relativize(entry).toString().startsWith(".")) {
             throw new IOException("its class path has " + entry
                     + " of the working tree: let the build write the @FILE inside the repository");
         }
         final Matcher snapshot = INSTALLED_SNAPSHOT.matcher(entry.toString());
-        if (snapshot.matches() && mavenModules(clone).contains(snapshot.group(1))) {
+        if (snapshot.matches() && projects.hasArtifact(snapshot.group(1))) {
             throw new IOException("its class path has the installed " + entry.getFileName()
                     + " in place of its own module: build that module too, as with Maven's -am");
-        }
-    }
-
-    private static List<String> mavenModules(final Path clone) throws IOException {
-        try (Stream<Path> files = Files.walk(clone)) {
-            return files.filter(file -> file.endsWith("pom.xml"))
-                    .map(pom -> String.join("", TemporaryWorkspace.lines(pom)).replaceFirst("<parent>.*?</parent>", ""))
-                    .map(pom -> pom.replaceFirst("^.*?<artifactId>(.*?)<.*", "$1"))
-                    .toList();
         }
     }
 
@@ -308,8 +410,7 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
             final String hint = process.exitValue() == COMMAND_NOT_FOUND && command.isEmpty()
                     ? "; install it, or use --build-command"
                     : "";
-            throw new IOException(
-                    reason(workspace.root().toRealPath().resolve("source")) + hint + "; the full log is in " + log());
+            throw new IOException(reason(realPath(clonePath())) + hint + "; the full log is in " + log());
         }
     }
 

@@ -18,6 +18,7 @@ public final class TemporaryWorkspace implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final Thread hook = new Thread(this::onShutdown, "fizeau-temporary-tree");
     private boolean closed;
+    private boolean isKept; // written by keep
 
     /**
      * Takes ownership of a directory.
@@ -53,6 +54,11 @@ public final class TemporaryWorkspace implements AutoCloseable {
         return start(new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()));
     }
 
+    /** Lets the directory remain after this workspace is closed. */
+    synchronized void keep() {
+        isKept = true;
+    }
+
     @Override
     public void close() throws IOException {
         try {
@@ -75,7 +81,9 @@ public final class TemporaryWorkspace implements AutoCloseable {
         closed = true;
         processes.forEach(ChildProcesses::terminate);
         processes.clear();
-        ScratchDirectory.delete(root);
+        if (!isKept) {
+            ScratchDirectory.delete(root);
+        }
     }
 
     /** Returns the lines of a file, with malformed characters replaced; none if it cannot be read. */

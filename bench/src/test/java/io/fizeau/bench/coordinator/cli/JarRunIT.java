@@ -112,6 +112,10 @@ class JarRunIT {
                 "run JARS/ancient:JARS/new.jar --against self | has JMH 1.19: build it with JMH 1.21 or later",
                 "run JARS/new.jar --against self --flamegraph -- -prof gc | one profiler in each run",
                 "run JARS/new.jar --against self --slurm 2 --strict | after the job",
+                "run JARS/ancient --against self | add the annotation processor",
+                "run JARS/new.jar --against self --affected | needs two builds",
+                "run JARS/new.jar --against self --part 0/2 | --part needs --out",
+                "run JARS/new.jar --against self --part 2/2 --out runs | from 0 to N - 1",
                 "sweep JARS/new.jar | takes no jar"
             })
     void shouldRejectBeforeMeasuring(String command, String reason) {
@@ -151,7 +155,12 @@ class JarRunIT {
     void shouldOfferToReplaceLongAnnotations() {
         String command = "run JARS/new.jar --against self --rounds 40 -- annotated";
 
-        assertThat(DryRun.of(home, arguments(command)).plan()).contains("Note: --adaptive replaces");
+        assertThat(DryRun.of(home, arguments(command)).plan())
+                .contains("Note: --adaptive replaces")
+                .doesNotContain("--affected");
+        assertThat(DryRun.of(home, arguments(command.replace("self", "JARS/old.jar")))
+                        .plan())
+                .contains("Note: --affected measures");
         assertThat(DryRun.of(home, arguments(command.replace(" -- ", " --adaptive -- ")))
                         .plan())
                 .contains("Demo.annotated: adaptive warm-up, measurement 3 x 500 ms")
@@ -195,7 +204,7 @@ class JarRunIT {
         run("run JARS/new.jar --against JARS/old.jar --rounds 1 -- once changed" + SHORT_FORKS, 0);
 
         assertThat(RunEvaluation.of(RunReader.read(runFolder())).gate().lines())
-                .contains("Undecided: Demo.changed was not compared.");
+                .anyMatch(line -> line.startsWith("Undecided: Demo.changed was not compared: only in "));
     }
 
     @Tag("ci")

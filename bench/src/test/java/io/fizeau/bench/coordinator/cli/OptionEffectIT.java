@@ -98,6 +98,7 @@ public class OptionEffectIT {
             Map.entry("spread", "true"),
             Map.entry("buildCommand", "make"),
             Map.entry("adaptive", "true"),
+            Map.entry("affected", "true"),
             Map.entry("metric", "p99.9"),
             Map.entry("threshold", "7%"),
             Map.entry("strict", "true"),

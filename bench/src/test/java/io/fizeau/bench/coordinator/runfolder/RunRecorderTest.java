@@ -127,7 +127,7 @@ class RunRecorderTest {
         assertThat(manifest.hosts()).isEqualTo(hosts);
         assertThat(manifest.networkPath()).contains(path);
         assertThat(manifest.comparison().variants()).isEqualTo(variants);
-        assertThat(manifest.comparison().uncompared()).containsExactly("B.c");
+
         JsonNode json = RunReader.manifestJson(run.files());
         assertThat(json.at("/variants/0/build")).isEqualTo(json.get("build"));
         assertThat(json.at("/hosts/0/host").asText()).isEqualTo("box");
@@ -187,7 +187,7 @@ class RunRecorderTest {
                 new Schedule(List.of(rows), 1, 1, Map.of(), Set.of(), Set.of(), Map.of()),
                 "",
                 List.of(),
-                Map.of(),
+                List.of(),
                 new RunMetadata(
                         "x",
                         Instant.EPOCH,

@@ -17,7 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,7 +66,7 @@ class RevisionTest {
         assertThat(build.buildInfo().gitCommit()).isEqualTo(GitCommand.run(tree, "rev-parse", "HEAD"));
         assertThat(build.buildInfo().gitDirty()).isEqualTo("false");
         assertThat(build.jar())
-                .isEqualTo(cache.resolve(build.buildInfo().gitCommit()).resolve("files/bench/target/benchmarks.jar"));
+                .isEqualTo(cache.resolve(build.buildInfo().gitCommit()).resolve("benchmarks.jar"));
         assertOnlyJarAndLog(cacheDirectory);
         assertThat(text()).contains("Building HEAD (");
         output.reset();
@@ -99,7 +104,8 @@ class RevisionTest {
             await().atMost(Duration.ofSeconds(20))
                     .untilAsserted(() -> assertThat(maven).noneMatch(ProcessHandle::isAlive));
             try (Stream<Path> remaining = Files.list(cache.resolve(GitCommand.run(tree, "rev-parse", "HEAD")))) {
-                assertThat(remaining.map(file -> file.getFileName().toString())).containsExactly("build.log");
+                assertThat(remaining.map(file -> file.getFileName().toString()))
+                        .containsExactlyInAnyOrder("command", "build.log");
             }
         } finally {
             building.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -169,7 +175,10 @@ class RevisionTest {
 
     @Test
     void shouldRejectAModuleThatBothSidesTakeFromMavensRepository() throws IOException, InterruptedException {
-        commit("module", "pom.xml", "<parent><artifactId>all</artifactId></parent>\n<artifactId>lib</artifactId>");
+        commit(
+                "module",
+                "pom.xml",
+                "<project><parent><artifactId>all</artifactId></parent>\n<artifactId>lib</artifactId></project>");
         Path installed = Files.copy(
                 directory.resolve("made.jar"),
                 Files.createDirectories(directory.resolve("lib/1-SNAPSHOT")).resolve("lib.jar"));
@@ -181,6 +190,82 @@ class RevisionTest {
                                 cache)
                         .buildClassPath(terminal))
                 .hasMessageContaining("the installed lib.jar in place of its own module");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', true",
+        "mkdir -p lib/out/l; echo own > lib/out/l/Lib.class, true",
+        "mkdir -p lib/out/l; echo installed > lib/out/l/Lib.class, false"
+    })
+    void shouldRejectAClassThatTheBuildTookFromTheCandidate(String compile, boolean isRejected) throws Exception {
+        Files.createDirectories(tree.resolve("lib/src/l"));
+        commit("library", "lib/src/l/Lib.java", "old");
+        Files.writeString(tree.resolve("lib/src/l/Lib.java"), "new");
+        Path jar = tree.resolve("shaded.jar");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("l/Lib.class"));
+            out.write("installed\n".getBytes(StandardCharsets.UTF_8));
+        }
+        Revision revision = Revision.ofJar(
+                "HEAD", ClassPath.parse(jar.toString()), "touch Bench.class; cp '" + jar + "' .; " + compile, cache);
+
+        if (isRejected) {
+            assertThatThrownBy(() -> revision.buildClassPath(terminal))
+                    .hasMessageContainingAll("lib/src/l/Lib.java from another build", "--build-command");
+            assertThat(revision.isBuilt()).isFalse();
+        } else {
+            assertThat(revision.buildClassPath(terminal)).hasSize(1);
+        }
+    }
+
+    /** The wrapper stands in for Maven, and writes what it would build into the class path's directory. */
+    @ParameterizedTest
+    @CsvSource({"'', ../bench ../lib", "<module>bench</module><module>lib</module>, ''"})
+    void shouldBuildAStandaloneProjectInOneReactorWithItsLibraryAndInstallNothing(String modules, String reactor)
+            throws Exception {
+        Files.createDirectories(tree.resolve("lib"));
+        Files.writeString(tree.resolve("lib/pom.xml"), "<project><artifactId>lib</artifactId></project>");
+        Files.writeString(
+                tree.resolve("bench/pom.xml"),
+                "<project><artifactId>b</artifactId><dependencies><dependency><artifactId>lib</artifactId></dependency></dependencies></project>");
+        Files.writeString(
+                tree.resolve("pom.xml"),
+                "<project><artifactId>all</artifactId><packaging>pom</packaging><modules>" + modules
+                        + "</modules></project>");
+        commit(
+                "standalone",
+                "mvnw",
+                "mkdir bench/out; echo \"$MAVEN_OPTS\" > bench/out/options; cat \"${5:-/dev/null}\" > bench/out/pom");
+
+        Path out = Revision.ofJar("HEAD", ClassPath.parse("bench/out").map(tree::resolve), "", cache)
+                .buildClassPath(terminal)
+                .get(0);
+
+        assertThat(Pattern.compile("\\.\\./\\w+")
+                        .matcher(Files.readString(out.resolve("pom")))
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(reactor);
+        assertThat(out.resolve("options")).content().contains("-Dmaven.install.skip=true");
+    }
+
+    @Test
+    void shouldCheckOutTheRevisionsOwnCommitOfASubmodule() throws Exception {
+        Path outer = tree;
+        tree = Files.createDirectory(outer.resolve("corpus"));
+        git("init", "-q");
+        commit("old", "sample", "old");
+        tree = outer;
+        commit("submodule", "README.md", "");
+        tree = outer.resolve("corpus");
+        commit("new", "sample", "new");
+
+        Revision revision = Revision.ofJar("HEAD", ClassPath.parse("out").map(outer::resolve), "mkdir out", cache);
+        revision.buildClassPath(terminal);
+
+        assertThat(revision.tree().root().resolve("corpus/sample")).hasContent("old");
     }
 
     @Test
@@ -212,7 +297,7 @@ class RevisionTest {
     private static void assertOnlyJarAndLog(Path cacheDirectory) throws IOException {
         try (Stream<Path> remaining = Files.list(cacheDirectory)) {
             assertThat(remaining.map(file -> file.getFileName().toString()))
-                    .containsExactlyInAnyOrder("classpath", "files", "build.log");
+                    .containsExactlyInAnyOrder("class-path", "command", "benchmarks.jar", "build.log");
         }
     }
 

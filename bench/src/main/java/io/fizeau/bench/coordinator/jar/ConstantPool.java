@@ -1,0 +1,42 @@
+package io.fizeau.bench.coordinator.jar;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the constant pool of a class file of any version (JVMS 4.4). Stateless. */
+final class ConstantPool {
+    private static final int COUNT_OFFSET = 8;
+
+    private ConstantPool() {}
+
+    /** Returns the string literals, and the recipes of string concatenations. Those of a malformed file may be incomplete. */
+    static List<String> strings(final byte[] classFile) {
+        final Map<Integer, String> texts = new HashMap<>();
+        final List<Integer> literals = new ArrayList<>();
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(classFile))) {
+            in.skipNBytes(COUNT_OFFSET);
+            final int count = in.readUnsignedShort();
+            int index = 1;
+            while (index < count) {
+                final int tag = in.readUnsignedByte();
+                switch (tag) {
+                    case 1 -> texts.put(index, in.readUTF());
+                    case 8 -> literals.add(in.readUnsignedShort());
+                    case 7, 16, 19, 20 -> in.skipNBytes(2);
+                    case 15 -> in.skipNBytes(3);
+                    case 5, 6 -> in.skipNBytes(8);
+                    default -> in.skipNBytes(4);
+                }
+                index += tag == 5 || tag == 6 ? 2 : 1;
+            }
+        } catch (final IOException e) {
+            return List.copyOf(texts.values());
+        }
+        return literals.stream().map(index -> texts.getOrDefault(index, "")).toList();
+    }
+}
