@@ -76,19 +76,13 @@ public final class ExitStatus {
                                 .filter(entry -> !(isUndecided && entry.blocksGate()))
                                 .map(entry -> Map.entry(entry.spec(), entry.reason())))
                 .forEach(line -> output.accept(line.label() + ": " + line.text() + '.'));
-        if (isUndecided) {
-            return of(RegressionGate.ofUnmeasured(benchmarks), output);
-        }
-        if (isGate) {
-            output.accept("Regression gate: nothing to check.");
-        }
-        return OK;
+        return isGate ? of(RegressionGate.ofUnmeasured(benchmarks), output) : OK;
     }
 
     static int of(final RegressionGate gate, final Consumer<String> output) {
         gate.lines().forEach(output);
         return switch (gate.outcome()) {
-            case PASSED -> OK;
+            case PASSED, SKIPPED -> OK;
             case REGRESSED -> FAILED;
             case UNDECIDED -> INVALID;
         };

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Prints the progress of a run that has parts. */
 final class JobProgress {
@@ -20,8 +21,14 @@ final class JobProgress {
         if (isComplete(parts)) {
             ConsoleMessages.print(out, summary);
         } else {
+            final int unfinishedCount = parts.startedCount() - parts.completeCount();
+            final String missing =
+                    parts.missingParts().stream().map(String::valueOf).collect(Collectors.joining(", "));
             ConsoleMessages.print(
-                    out, summary + ", " + (parts.startedCount() - parts.completeCount()) + " running or ended early");
+                    out,
+                    summary
+                            + (unfinishedCount > 0 ? ", " + unfinishedCount + " running or ended early" : "")
+                            + (missing.isEmpty() ? "" : "; missing: " + missing));
             jobStates(parts.jobIds()).forEach(line -> ConsoleMessages.print(out, "job       " + line));
         }
     }

@@ -3,7 +3,6 @@ package io.fizeau.results.cli;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.report.RunReport;
-import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
@@ -133,17 +132,11 @@ public final class ShowCommand implements Callable<Integer> {
             if (isText && !JobProgress.isComplete(parts)) {
                 JobProgress.print(parts, spec.commandLine().getOut());
             }
-            final Manifest manifest = RunReader.readManifest(runsDirectory.resolve(runArgument));
-            if (manifest.isJarRun() && manifest.complete() && manifest.forks().isEmpty()) {
-                return ExitStatus.ofUnmeasured(
-                        manifest.unmeasuredBenchmarks(),
-                        comparisonFlags
-                                .override(manifest.comparison().checks(), isStrict)
-                                .failOnRegression(),
-                        line -> ConsoleMessages.print(spec.commandLine().getErr(), line));
-            }
         }
-        final Run loadedRun = runsDirectory.read(runArgument);
+        final boolean needsRows = isSvg || reportOptions.isHtml() || !limits.isEmpty() || !explainedRow.isEmpty();
+        final Run loadedRun = RunReader.readUnmeasured(files)
+                .filter(any -> !needsRows)
+                .orElseGet(() -> runsDirectory.read(runArgument));
         if (loadedRun.manifest().sweep().isPresent()) {
             OptionRules.exclude(spec, "a sweep", COMPARISON_OPTIONS);
             OptionRules.exclude(

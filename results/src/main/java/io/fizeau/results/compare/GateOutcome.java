@@ -7,5 +7,7 @@ public enum GateOutcome {
     /** A confidence interval lies wholly beyond the threshold, or a fork of the candidate failed. */
     REGRESSED,
     /** A regression was neither shown nor excluded. */
-    UNDECIDED
+    UNDECIDED,
+    /** No benchmark of a jar needed a measurement. Only a whole gate has this outcome. */
+    SKIPPED
 }

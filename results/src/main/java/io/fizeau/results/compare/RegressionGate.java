@@ -30,11 +30,17 @@ public final class RegressionGate {
     private final Set<String> doubts = new LinkedHashSet<>();
     private final List<String> unresolvedOptionalMetrics = new ArrayList<>();
     private int unmeasuredCount;
+    private boolean isSkipped;
     private int passedCount;
     private final SortedSet<Double> thresholds = new TreeSet<>();
     private String advice = "";
 
     RegressionGate() {}
+
+    /** Records that no benchmark of a jar needed a measurement. */
+    void skip() {
+        isSkipped = true;
+    }
 
     /** Adds a comparison of the row with the given name. */
     void add(final String name, final MetricComparison comparison) {
@@ -42,7 +48,7 @@ public final class RegressionGate {
             return; // the incomplete run is one doubt for all its comparisons
         }
         switch (comparison.gateOutcome()) {
-            case PASSED -> {
+            case PASSED, SKIPPED -> {
                 if (comparison.verdict().isTested() && comparison.isRequired()) {
                     passedCount++;
                     thresholds.add(comparison.checks().gateThreshold());
@@ -101,6 +107,7 @@ public final class RegressionGate {
     /** Returns the gate of a run that has nothing but these benchmarks of a jar. It is never passed. */
     public static RegressionGate ofUnmeasured(final List<SkippedTransport> benchmarks) {
         final RegressionGate gate = new RegressionGate();
+        gate.skip();
         benchmarks.forEach(gate::addUnmeasured);
         return gate;
     }
@@ -152,10 +159,13 @@ public final class RegressionGate {
         }
     }
 
-    /** Returns the outcome. It is undecided if nothing was compared. */
+    /** Returns the outcome. It is undecided if something was measured, but nothing compared. */
     public GateOutcome outcome() {
         if (!regressions.isEmpty()) {
             return GateOutcome.REGRESSED;
+        }
+        if (isSkipped && doubts.isEmpty()) {
+            return GateOutcome.SKIPPED;
         }
         return doubts.isEmpty() && passedCount > 0 ? GateOutcome.PASSED : GateOutcome.UNDECIDED;
     }
@@ -169,7 +179,7 @@ public final class RegressionGate {
         if (outcome() == GateOutcome.UNDECIDED && !advice.isEmpty()) {
             lines.add(advice + '.');
         }
-        if (passedCount + regressions.size() + doubts.size() == 0) {
+        if (!isSkipped && passedCount + regressions.size() + doubts.size() == 0) {
             lines.add("Undecided: no row has a baseline to be compared with.");
         }
         if (outcome() == GateOutcome.PASSED && !unresolvedOptionalMetrics.isEmpty()) {
@@ -180,6 +190,9 @@ public final class RegressionGate {
     }
 
     private String counts() {
+        if (outcome() == GateOutcome.SKIPPED) {
+            return NumberFormats.pluralize(unmeasuredCount, "benchmark") + " not measured";
+        }
         final String compared = outcome() == GateOutcome.PASSED
                 ? NumberFormats.pluralize(passedCount, "confidence bound") + " excluded a regression beyond "
                         + thresholds.stream().map(NumberFormats::percent).collect(Collectors.joining(" or "))

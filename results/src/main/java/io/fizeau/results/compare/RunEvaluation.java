@@ -276,9 +276,14 @@ public final class RunEvaluation {
         final RegressionGate gate = new RegressionGate();
         comparisons.forEach(comparison -> gate.add(fullName(comparison.row()), comparison));
         estimateTimeToPass().ifPresent(gate::advise);
-        metricErrors.forEach(gate::addDoubt);
+        if (run.rows().isEmpty()) {
+            gate.skip();
+        } else {
+            metricErrors.forEach(gate::addDoubt);
+            variantsWithUnusedLibrary()
+                    .forEach(name -> gate.addDoubt(name + " never loaded the library that it replaces"));
+        }
         run.manifest().unmeasuredBenchmarks().forEach(gate::addUnmeasured);
-        variantsWithUnusedLibrary().forEach(name -> gate.addDoubt(name + " never loaded the library that it replaces"));
         if (!run.manifest().complete()) {
             gate.addDoubt("the run is incomplete");
         }

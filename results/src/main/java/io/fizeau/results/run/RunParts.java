@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -110,6 +111,15 @@ public final class RunParts {
         return startedParts.size();
     }
 
+    /** Returns the numbers of the first parts that have not started, at most ten. */
+    public List<Integer> missingParts() {
+        return IntStream.range(0, plannedCount)
+                .filter(number -> startedParts.stream().noneMatch(part -> part.number() == number))
+                .limit(10)
+                .boxed()
+                .toList();
+    }
+
     /** Returns the number of complete parts. */
     public int completeCount() {
         return (int) startedParts.stream()
@@ -195,8 +205,17 @@ public final class RunParts {
                 .ifPresent(stopping -> merged.set("stopping", stopping));
         for (final List<JsonNode> entries : groupElements(manifests, VARIANTS, "name")) {
             if (fieldValues(entries, "codeHash").distinct().count() > 1) {
-                merged.put("complete", false).put("incompleteReason", "a jar changed between the parts");
+                merged.put("complete", false).put("incompleteReason", "the parts have different jars or baselines");
             }
+        }
+        if (manifests.stream()
+                        .map(manifest -> JsonFile.texts(manifest.path("commandLine")).stream()
+                                .dropWhile(word -> !word.equals("--"))
+                                .toList())
+                        .distinct()
+                        .count()
+                > 1) {
+            merged.put("complete", false).put("incompleteReason", "the parts have different arguments after '--'");
         }
     }
 

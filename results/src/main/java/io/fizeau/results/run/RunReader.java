@@ -95,6 +95,14 @@ public final class RunReader {
         }
     }
 
+    /** Returns a run without rows, if the files are those of a comparison of jars whose finished parts needed no fork. */
+    public static Optional<Run> readUnmeasured(final RunFiles files) {
+        final Manifest manifest = readManifest(files.location());
+        return manifest.isJarRun() && manifest.forks().isEmpty() && (manifest.complete() || RunParts.isSubmitted(files))
+                ? Optional.of(new Run(files.location(), files, manifest, true, List.of(), List.of(), List.of()))
+                : Optional.empty();
+    }
+
     /** Returns whether a directory directly contains the files of a run. It does not validate them. */
     public static boolean isRunFolder(final Path directory) {
         return Stream.of(MANIFEST, RunParts.JOB, "jmh").map(directory::resolve).anyMatch(Files::exists);

@@ -56,8 +56,9 @@ final class JarDocument {
         footer.addAll(findings("invalid", true));
         footer.addAll(findings("note", false));
         footer.addAll(LabeledText.benchmarksByReason(
-                "not measured",
-                run.manifest().unmeasuredBenchmarks().stream().map(entry -> Map.entry(entry.spec(), entry.reason()))));
+                "skipped",
+                run.manifest().unmeasuredBenchmarks().stream()
+                        .map(entry -> Map.entry(entry.spec(), "not measured: " + entry.reason()))));
         footer.addAll(new ProfileTables(evaluation, false).footer());
         LabeledText.of("errors", run.problems()).forEach(footer::add);
         footer.add(RunDocument.details(run));
@@ -65,7 +66,7 @@ final class JarDocument {
                 Document.NARROW_WIDTH,
                 new RunHeader(run).headline(),
                 header,
-                List.of(new DocumentTable(grid())),
+                run.rows().isEmpty() ? List.of() : List.of(new DocumentTable(grid())),
                 List.of(),
                 footer);
     }

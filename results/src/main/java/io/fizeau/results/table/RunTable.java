@@ -64,7 +64,8 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
 
     @Override
     public Document document(final boolean isAbridged) {
-        if (isAbridged && evaluation.run().manifest().isJarRun()) {
+        if ((isAbridged || evaluation.run().rows().isEmpty())
+                && evaluation.run().manifest().isJarRun()) {
             return new JarDocument(evaluation).document();
         }
         final RunDocument document = new RunDocument(evaluation, skipped());

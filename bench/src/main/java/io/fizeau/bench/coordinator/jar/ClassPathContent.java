@@ -22,6 +22,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.ZipEntry;
@@ -102,6 +103,14 @@ final class ClassPathContent {
         final String[] parts = benchmark.split("[.]", -1);
         final String prefix = String.join(".", Arrays.copyOf(parts, Math.max(0, Math.min(2, parts.length - 2)))) + '.';
         return classPathReaders.stream().anyMatch(name -> name.startsWith(prefix));
+    }
+
+    /** Returns whether a path is that of a source file of one of the classes. */
+    boolean hasClassOf(final String source) {
+        final String name =
+                '.' + source.replaceFirst("\\.(java|kt|scala|groovy)$", "").replace('/', '.');
+        return IntStream.range(0, name.length())
+                .anyMatch(i -> name.charAt(i) == '.' && classes.containsKey(name.substring(i + 1)));
     }
 
     static boolean namesClassFile(final String text) {

@@ -88,9 +88,9 @@ final class CodeDifference {
                 .flatMap(name -> Stream.ofNullable(System.getenv(name)))
                 .forEach(options::add);
         return files.namedByOptions(options)
-                .map(file -> "a JVM option names " + file + ", which differs")
+                .map(file -> "a JVM option may refer to " + file + ", which differs")
                 .or(() -> files.namedBy(fork.benchmark().params().values())
-                        .map(file -> "a parameter names " + file + ", which differs"));
+                        .map(file -> "a parameter may refer to " + file + ", which differs"));
     }
 
     /**
@@ -127,7 +127,17 @@ final class CodeDifference {
     private Optional<String> namedFile(final String className) {
         return namedFileByClass.computeIfAbsent(
                 className,
-                any -> files.namedBy(first.strings.getOrDefault(className, List.of()))
-                        .map(file -> className + " names " + file + ", which differs"));
+                any -> files.namedBy(withEnvironment(first.strings.getOrDefault(className, List.of())))
+                        .map(file -> className + " may read " + file + ", which differs"));
+    }
+
+    /** Adds the value of each environment variable whose name is among the strings. */
+    private static List<String> withEnvironment(final List<String> strings) {
+        return Stream.concat(
+                        strings.stream(),
+                        System.getenv().entrySet().stream()
+                                .filter(variable -> strings.contains(variable.getKey()))
+                                .map(Map.Entry::getValue))
+                .toList();
     }
 }

@@ -124,11 +124,21 @@ final class FileDifference {
                 .filter(any -> !files.isEmpty())
                 .flatMap(text -> Stream.concat(Stream.of(text), SEPARATOR.splitAsStream(text)))
                 .filter(word -> !word.isEmpty())
-                .flatMap(word -> Stream.concat(
-                        filesByName.getOrDefault(word.substring(word.lastIndexOf('/') + 1), List.of()).stream(),
-                        directories(word).filter(mayNameDirectory).flatMap(this::filesIn)))
+                .flatMap(word -> Stream.of(
+                                filesOnPath(word),
+                                filesByName.getOrDefault(word.substring(word.lastIndexOf('/') + 1), List.of()).stream(),
+                                directories(word).filter(mayNameDirectory).flatMap(this::filesIn))
+                        .flatMap(stream -> stream))
                 .filter(file -> differs.computeIfAbsent(file, this::differs))
                 .findFirst();
+    }
+
+    /** Returns the file itself, and the symbolic links that lead to it. */
+    private Stream<String> filesOnPath(final String word) {
+        return resolve(word).stream()
+                .flatMap(path -> Stream.iterate(path, Objects::nonNull, Path::getParent))
+                .map(Path::toString)
+                .filter(files::contains);
     }
 
     /** A word may follow the working directory in a concatenation, and may end with the start of a file's name. */
@@ -164,6 +174,9 @@ final class FileDifference {
     /** An archive has timestamps, so its entries decide. */
     private static boolean isSame(final Path file, final Path other) {
         try {
+            if (Files.isDirectory(file)) {
+                return Files.readSymbolicLink(file).equals(Files.readSymbolicLink(other));
+            }
             return Files.mismatch(file, other) < 0
                     || (file.toString().endsWith(".jar")
                             && new ClassPathContent(List.of(file))

@@ -71,7 +71,8 @@ final class ImpactAnalysis {
         if (terminal.isInteractive()) {
             terminal.out().print("\r\033[K");
         }
-        return new Selection(reasons, "no changed class or file was reached in a brief run (--affected)");
+        return new Selection(
+                reasons, "no changed class was loaded in a brief run, and no changed file is referenced (--affected)");
     }
 
     /** If only a class that an earlier benchmark has loaded speaks against this one, a JVM of its own decides. */

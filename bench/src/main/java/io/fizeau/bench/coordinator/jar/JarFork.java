@@ -126,14 +126,18 @@ record JarFork(
 
     /** Returns a new list with the user's JVM options, as this variant's fork gets them. */
     List<String> jvmOptions() {
-        return new ArrayList<>(variant().relocate(benchmark.jvmArgs(variant())));
+        return new ArrayList<>(
+                benchmark.jvmArgs(variant()).stream().map(variant()::relocate).toList());
     }
 
     /** Returns the settings of {@link JmhMain} with JMH's arguments and the benchmark's parameters. */
     Properties settings(final List<String> jmhArguments) {
         final Properties settings = new Properties();
         ForkFile.putList(settings, JmhMain.ARGUMENT, jmhArguments);
-        benchmark.params().forEach((name, value) -> settings.setProperty(JmhMain.PARAM + name, value));
+        benchmark
+                .params()
+                .forEach((name, value) ->
+                        settings.setProperty(JmhMain.PARAM + name, variant().relocate(value)));
         return settings;
     }
 

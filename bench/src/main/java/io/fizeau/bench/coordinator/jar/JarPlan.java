@@ -56,6 +56,7 @@ public final class JarPlan implements RowPlan {
     private final List<String> notes = new ArrayList<>();
     private final Schedule schedule;
     private final String baseline;
+    private boolean hasDifferentConfigurations; // written by the constructor
 
     /**
      * Plans a run. All variants use the iterations that the annotations of the last one declare.
@@ -123,10 +124,14 @@ public final class JarPlan implements RowPlan {
                 .map(catalog -> catalog.variant().name())
                 .toList();
         if (owners.size() == catalogs.size()) {
+            hasDifferentConfigurations = true;
             uncompared.put(name, reason);
         } else if (owners.contains(
                 baseline.isEmpty() ? catalogs.get(0).variant().name() : baseline)) {
-            uncompared.put(name, reason + "; if it was renamed or removed on purpose, exclude it with '-- -e PATTERN'");
+            uncompared.put(
+                    name,
+                    reason + "; if it was renamed or removed on purpose, exclude it after '--' with -e '"
+                            + benchmark.replace(".", "\\.") + "$'");
         } else {
             omissions.put(name, reason);
         }
@@ -180,7 +185,7 @@ public final class JarPlan implements RowPlan {
     }
 
     private void addNotes(final Experiment experiment, final List<JarCatalog> catalogs) {
-        if (!uncompared.isEmpty() && experiment.get(FAIL_ON_REGRESSION)) {
+        if (hasDifferentConfigurations && experiment.get(FAIL_ON_REGRESSION)) {
             notes.add(
                     "The gate cannot pass without what is not compared. After '--', set it with -bm, -t or -p, or exclude it with -e.");
         }
@@ -242,6 +247,9 @@ public final class JarPlan implements RowPlan {
     }
 
     private void validate(final Experiment experiment, final int benchmarkCount) {
+        if (forks.isEmpty() && experiment.get(FAIL_ON_REGRESSION) && uncompared.size() + omissions.size() > 0) {
+            return; // the gate reports them
+        }
         if (forks.isEmpty()) {
             throw TransportException.badRequest(
                     Stream.concat(uncompared.entrySet().stream(), omissions.entrySet().stream())
@@ -280,9 +288,7 @@ public final class JarPlan implements RowPlan {
                 i += dispatch.part().map(PartFolder::count).orElse(1)) {
             scenarios.add(allScenarios.get(i));
         }
-        if (scenarios.isEmpty()) {
-            throw TransportException.badRequest("part " + number + " has no benchmark: use fewer parts");
-        }
+
         return scenarios;
     }
 

@@ -16,6 +16,7 @@ import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.ForkJvm;
+import io.fizeau.bench.coordinator.runfolder.PartFolder;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.coordinator.runfolder.VariantEntries;
@@ -24,7 +25,6 @@ import io.fizeau.bench.coordinator.source.ForkProfiler;
 import io.fizeau.bench.coordinator.source.MavenArtifacts;
 import io.fizeau.bench.coordinator.source.PreparedVariant;
 import io.fizeau.bench.coordinator.source.Revision;
-import io.fizeau.bench.coordinator.source.RevisionTree;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.coordinator.source.Testbed;
 import io.fizeau.bench.engine.GracefulShutdown;
@@ -193,6 +193,7 @@ public final class JarSource implements BenchmarkSource {
     /** Each node of a Slurm job selects among its own benchmarks. */
     @Override
     public Plan select(final Plan plan) {
+        catalogs.forEach(catalog -> warnOfStaleBuild(catalog.variant()));
         final Selection selection;
         if (cannotDiffer(plan)) {
             selection = new Selection(
@@ -210,6 +211,19 @@ public final class JarSource implements BenchmarkSource {
                 plan.policy(),
                 new JarPlan(catalogs, Optional.of(selection), experiment, plan.policy(), context.dispatch()),
                 plan.checks());
+    }
+
+    /** Fizeau builds only the baseline. A change of comments has the same symptom, so this is no error. */
+    private void warnOfStaleBuild(final JarVariant variant) {
+        if (variant.tree().isPresent() && content(variant.classPath()).classes.equals(content(entries).classes)) {
+            variant.tree().get().changedFiles().stream()
+                    .filter(content(entries)::hasClassOf)
+                    .findFirst()
+                    .ifPresent(source -> context.out()
+                            .println("Warning: " + source
+                                    + " differs from the baseline, but no class does. Did you build " + jar
+                                    + " again?"));
+        }
     }
 
     /** A user who names one build twice, or sets the rounds or a precision, wants the scores. */
@@ -296,7 +310,10 @@ public final class JarSource implements BenchmarkSource {
                             .anyMatch(benchmark -> content.mayReadOtherFiles(benchmark.name()))) {
                 identity.add(variant.definition().build());
             }
-        } else if (variant.tree().filter(RevisionTree::equalsWorkingTree).isPresent()
+        } else if (variant.tree()
+                        .filter(tree -> tree.equalsWorkingTree(
+                                context.dispatch().part().map(PartFolder::run).orElse(context.outputDirectory())))
+                        .isPresent()
                 && content.classes.equals(content(entries).classes)) {
             identity.add(content(entries).fingerprint());
         } else {

@@ -46,9 +46,9 @@ record JarVariant(PlannedVariant definition, List<Path> code, List<Path> librari
         return tree.map(RevisionTree::workingDirectory).orElse(Path.of("").toAbsolutePath());
     }
 
-    /** Returns JVM options whose absolute paths name this variant's own files. */
-    List<String> relocate(final List<String> jvmOptions) {
-        return tree.map(own -> jvmOptions.stream().map(own::relocate).toList()).orElse(jvmOptions);
+    /** Returns a JVM option or a parameter whose absolute paths name this variant's own files. */
+    String relocate(final String text) {
+        return tree.map(own -> own.relocate(text)).orElse(text);
     }
 
     /** Returns what the user has set for its JVM. */

@@ -136,9 +136,9 @@ public final class Pipeline {
         }
     }
 
-    /** Only a part leaves a run folder, without which the merged run would be incomplete. */
+    /** The run folder has only a manifest, for {@code show} and for the other parts. */
     private int reportUnmeasured(final Plan plan, final BenchmarkSource source) {
-        if (context.dispatch().part().isPresent() && !context.isDryRun()) {
+        if (!context.isDryRun() && !plan.experiment().isRemote()) {
             try (GracefulShutdown shutdown = new GracefulShutdown()) {
                 measure(
                         plan,

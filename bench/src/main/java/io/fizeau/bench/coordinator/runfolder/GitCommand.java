@@ -26,7 +26,7 @@ public final class GitCommand {
             throws IOException, InterruptedException {
         final ProcessBuilder builder = new ProcessBuilder("git", "--no-optional-locks", "-C", workingTree.toString());
         builder.command().addAll(List.of(arguments));
-        builder.redirectError(ProcessBuilder.Redirect.DISCARD);
+        withoutInheritedRepository(builder).redirectError(ProcessBuilder.Redirect.DISCARD);
         // Redirects to a file, so that a hung git cannot block this thread in a read.
         final Path outputFile = Files.createTempFile("fizeau-git", ".txt");
         try {
@@ -43,5 +43,12 @@ public final class GitCommand {
         } finally {
             Files.deleteIfExists(outputFile);
         }
+    }
+
+    /** Removes the variables with which a git hook would redirect the process to the user's repository. Returns the builder. */
+    public static ProcessBuilder withoutInheritedRepository(final ProcessBuilder builder) {
+        List.of("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR", "GIT_PREFIX")
+                .forEach(builder.environment()::remove);
+        return builder;
     }
 }

@@ -79,4 +79,23 @@ final class ForeignClasses {
                 .filter(file -> file.endsWith(suffix))
                 .toList();
     }
+
+    /**
+     * Returns a jar of the revision in whose place the class path has the installed one, judging by a file in which the two differ.
+     *
+     * @param installedJars maps each jar that the revision has built to the jar with its coordinates in Maven's local repository.
+     */
+    static Optional<Path> findReplacedJar(final List<Path> classPath, final Map<Path, Path> installedJars) {
+        final Map<String, Long> used = installedJars.isEmpty() ? Map.of() : CodeHash.checksums(classPath);
+        return installedJars.entrySet().stream()
+                .filter(jars -> {
+                    final Map<String, Long> own = CodeHash.checksums(List.of(jars.getKey()));
+                    return CodeHash.checksums(List.of(jars.getValue())).entrySet().stream()
+                            .filter(file -> !file.getKey().matches("META-INF/(maven/.*|[^/]*)"))
+                            .anyMatch(file -> file.getValue().equals(used.get(file.getKey()))
+                                    && !file.getValue().equals(own.get(file.getKey())));
+                })
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.source;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,8 +8,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,9 +33,14 @@ import org.xml.sax.helpers.DefaultHandler;
 final class MavenProjects {
     private final List<Project> projects = new ArrayList<>();
 
-    /** @param requirements the artifact IDs of its parent and its dependencies. */
+    /** @param requirements the artifact IDs of its parent, its dependencies and its imported POMs. */
     private record Project(
-            Path directory, String artifactId, boolean isAggregate, List<Path> modules, List<String> requirements) {}
+            Path directory,
+            String groupId,
+            String artifactId,
+            boolean isAggregate,
+            List<Path> modules,
+            List<String> requirements) {}
 
     /** Reads the POMs below a directory, except for malformed ones and the samples among the sources. */
     MavenProjects(final Path tree) throws IOException {
@@ -52,17 +61,19 @@ final class MavenProjects {
             final DocumentBuilder parser = factory.newDocumentBuilder();
             parser.setErrorHandler(new DefaultHandler());
             final Node root = parser.parse(pom.toFile());
-            return Optional.of(new Project(
-                    pom.getParent(),
-                    String.join("", texts(root, "/project/artifactId")),
-                    texts(root, "/project/packaging").contains("pom"),
-                    texts(root, "//modules/module").stream()
-                            .map(module -> pom.resolveSibling(module).normalize())
-                            .toList(),
-                    texts(
-                            root,
-                            "/project/parent/artifactId | /project/dependencies/dependency/artifactId"
-                                    + " | //profile/dependencies/dependency/artifactId")));
+            return Optional.of(
+                    new Project(
+                            pom.getParent(),
+                            String.join("", texts(root, "/project/groupId | /project[not(groupId)]/parent/groupId")),
+                            String.join("", texts(root, "/project/artifactId")),
+                            texts(root, "/project/packaging").contains("pom"),
+                            texts(root, "//modules/module").stream()
+                                    .map(module -> pom.resolveSibling(module).normalize())
+                                    .toList(),
+                            texts(
+                                    root,
+                                    "/project/parent/artifactId | /project/dependencies/dependency/artifactId"
+                                            + " | //profile/dependencies/dependency/artifactId | //dependency[scope='import']/artifactId")));
         } catch (final SAXException e) {
             return Optional.empty();
         } catch (final ParserConfigurationException | XPathExpressionException e) {
@@ -82,6 +93,30 @@ final class MavenProjects {
         return projects.stream().anyMatch(project -> project.artifactId().equals(artifactId));
     }
 
+    /** Returns Maven's default local repository. */
+    static Path localRepository() {
+        return Path.of(System.getProperty("user.home"), ".m2", "repository");
+    }
+
+    /** Maps each built jar to the one with the same coordinates in a local repository, if that has one. */
+    Map<Path, Path> installedJars(final Path repository) {
+        final Map<Path, Path> jars = new TreeMap<>();
+        for (final Project project : projects) {
+            final File artifact = repository
+                    .resolve(project.groupId().replace('.', '/'))
+                    .resolve(project.artifactId())
+                    .toFile();
+            for (final File version : Objects.requireNonNullElse(artifact.listFiles(), new File[0])) {
+                final String name = project.artifactId() + '-' + version.getName() + ".jar";
+                final Path built = project.directory().resolve("target").resolve(name);
+                if (Files.isRegularFile(built) && new File(version, name).isFile()) {
+                    jars.put(built, version.toPath().resolve(name));
+                }
+            }
+        }
+        return jars;
+    }
+
     /** Returns the directory of the innermost project that contains a file. */
     Optional<Path> projectOf(final Path file) {
         return projects.stream()
@@ -98,7 +133,8 @@ final class MavenProjects {
         final Set<Project> needed = closure(
                 projectOf(file).orElse(outermost),
                 (project, other) -> project.requirements().contains(other.artifactId()));
-        needed.removeIf(Project::isAggregate);
+        // An aggregator would add its modules a second time. Its children find it by their relative path.
+        needed.removeIf(project -> project.isAggregate() && !project.modules().isEmpty());
         return closure(outermost, (project, other) -> project.modules().contains(other.directory()))
                         .containsAll(needed)
                 ? List.of()

@@ -94,15 +94,16 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
      * @throws TransportException if the revision or the repository does not exist.
      */
     public static Revision ofJar(final String name, final ClassPath code, final String command, final Path cache) {
-        final ClassPath realCode = code.map(Revision::realPath);
-        final Path root = realCode.paths().stream()
+        final Path root = code.paths().stream()
+                .map(Revision::realPath)
                 .flatMap(path -> Stream.iterate(path, Objects::nonNull, Path::getParent))
                 .filter(path -> Files.exists(path.resolve(".git")))
                 .findFirst()
                 .orElseThrow(() -> ExternalBuild.unusableBuildError(
                         name, "is neither a file nor a revision: " + code + " is not in a git working tree"));
         final String commit = commit(name, root);
-        final ClassPath relativeCode = realCode.map(path -> path.startsWith(root) ? root.relativize(path) : path);
+        final ClassPath relativeCode =
+                code.map(path -> RevisionTree.within(root, path).orElseGet(() -> realPath(path)));
         final String buildHash = Integer.toHexString(Objects.hash(relativeCode.toString(), command));
         return new Revision(
                 name, commit, root, relativeCode, command, realPath(cache).resolve(commit + '-' + buildHash));
@@ -335,7 +336,10 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         } catch (final IOException e) {
             candidate = List.of(); // the caller reports it
         }
-        final Optional<Path> source = new ForeignClasses(tree()).findSource(entries, candidate);
+        final Optional<Path> source = new ForeignClasses(tree())
+                .findSource(entries, candidate)
+                .or(() -> ForeignClasses.findReplacedJar(
+                        entries, projects.installedJars(MavenProjects.localRepository())));
         if (source.isPresent()) {
             throw new IOException("its class path has " + clone.relativize(source.get())
                     + " from another build, such as an installed snapshot: "
@@ -357,8 +361,9 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
     private void requireLibrary(final Path entry, final MavenProjects projects) throws IOException {
         // A build tool may keep its cache in a hidden directory of the working tree.
         if (entry.startsWith(root) && !root.relativize(entry).toString().startsWith(".")) {
-            throw new IOException("its class path has " + entry
-                    + " of the working tree: let the build write the @FILE inside the repository");
+            throw new IOException(
+                    "its class path has " + entry
+                            + " of the working tree: let the build create it, or copy it with 'cp -R' if it is third-party code");
         }
         final Matcher snapshot = INSTALLED_SNAPSHOT.matcher(entry.toString());
         if (snapshot.matches() && projects.hasArtifact(snapshot.group(1))) {
@@ -398,8 +403,9 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
 
     private void run(final TemporaryWorkspace workspace, final Terminal terminal, final ProcessBuilder builder)
             throws IOException, InterruptedException {
-        final Process process = workspace.start(
-                builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())));
+        final Process process = workspace.start(GitCommand.withoutInheritedRepository(builder)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())));
         for (long seconds = 1; !process.waitFor(1, TimeUnit.SECONDS); seconds++) {
             terminal.showElapsed("building", seconds, PLAIN_PROGRESS_INTERVAL_S);
         }

@@ -5,8 +5,11 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.ShellCommand;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -23,8 +26,8 @@ import java.util.stream.Stream;
  * @param buildCommand the shell command that has built it in its root.
  */
 public record RevisionTree(Path root, Path workingTree, String commit, String buildCommand) {
-    private static final String PATH_CHARACTER = "[^\\s:=,;\"'()]";
-    private static final Pattern PATH = Pattern.compile(PATH_CHARACTER + '+');
+    private static final Pattern PATH = Pattern.compile("[^\\s:=,;\"'()]+");
+    private static final int MAX_PATH_LENGTH = 1024;
 
     /** Returns the counterpart of the current directory, or the root if that is outside the working tree. */
     public Path workingDirectory() {
@@ -32,25 +35,77 @@ public record RevisionTree(Path root, Path workingTree, String commit, String bu
         return here.startsWith(workingTree) ? root.resolve(workingTree.relativize(here)) : root;
     }
 
-    /** Replaces each absolute path in a JVM option or an environment variable by its counterpart in this tree, if that exists. */
-    public String relocate(final String text) {
-        return Pattern.compile(
-                        '(' + Pattern.quote(workingTree.toString()) + "|(?<![^\\s:=,;\"'@])/)" + PATH_CHARACTER + '*')
-                .matcher(text)
-                .replaceAll(path -> Matcher.quoteReplacement(Optional.of(Revision.realPath(Path.of(path.group())))
-                        .filter(file -> file.startsWith(workingTree))
-                        .map(file -> root.resolve(workingTree.relativize(file)))
-                        .filter(Files::exists)
-                        .map(Path::toString)
-                        .orElse(path.group())));
+    /** Returns a path relative to a real directory, if it leads there. Links within that directory remain, because a revision may have others. */
+    static Optional<Path> within(final Path directory, final Path path) {
+        final Path absolute = path.toAbsolutePath();
+        for (int count = 1; count <= absolute.getNameCount(); count++) {
+            final Path prefix = absolute.getRoot().resolve(absolute.subpath(0, count));
+            final Path real = Revision.realPath(prefix);
+            if (real.startsWith(directory)) {
+                final Path rest = count == absolute.getNameCount()
+                        ? Path.of("")
+                        : absolute.subpath(count, absolute.getNameCount());
+                return Optional.of(real.resolve(rest).normalize())
+                        .filter(file -> file.startsWith(directory))
+                        .map(directory::relativize);
+            }
+        }
+        return Optional.empty();
     }
 
-    /** Returns whether the working tree has the same files as the revision, and no local changes. Blocks for git. */
-    public boolean equalsWorkingTree() {
-        return git("diff-tree", "--quiet", commit, "HEAD").isPresent()
-                && git("status", "--porcelain", "--untracked-files=normal")
-                        .filter(String::isEmpty)
+    /** Replaces each absolute path in a JVM option, a parameter or an environment variable by its counterpart in this tree, if that exists. */
+    public String relocate(final String text) {
+        final StringBuilder result = new StringBuilder();
+        final Matcher start = Pattern.compile(Pattern.quote(workingTree.toString()) + "|(?<![^\\s:=,;\"'@])/")
+                .matcher(text);
+        int copied = 0;
+        for (int from = 0; start.find(from); from = Math.max(copied, start.end())) {
+            // A separator may be part of a name, so the longest path that exists counts.
+            for (int end = Math.min(text.length(), start.start() + MAX_PATH_LENGTH); end >= start.end(); end--) {
+                final Optional<Path> own = end == text.length()
+                                || !PATH.matcher(text.substring(end, end + 1)).matches()
+                        ? counterpart(text.substring(start.start(), end))
+                        : Optional.empty();
+                if (own.isPresent()) {
+                    result.append(text, copied, start.start()).append(own.get());
+                    copied = end;
+                    break;
+                }
+            }
+        }
+        return result.append(text.substring(copied)).toString();
+    }
+
+    private Optional<Path> counterpart(final String path) {
+        try {
+            return within(workingTree, Path.of(path)).map(root::resolve).filter(Files::exists);
+        } catch (final InvalidPathException | UncheckedIOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns whether the working tree has the same files as the revision, and no local changes. Blocks for git.
+     *
+     * @param output the directory of the results, whose untracked files do not count.
+     */
+    public boolean equalsWorkingTree(final Path output) {
+        final String results =
+                within(workingTree, output).map(path -> path + "/").orElse("/");
+        return git("diff-tree", "--quiet", "--ignore-submodules=none", commit, "HEAD")
+                        .isPresent()
+                && git("status", "--porcelain", "-z", "--untracked-files=all", "--ignore-submodules=none")
+                        .filter(list -> Stream.of(list.split("\0", -1))
+                                .allMatch(entry -> entry.isEmpty() || entry.startsWith("?? " + results)))
                         .isPresent();
+    }
+
+    /** Returns the tracked files in which the working tree differs from the revision, relative to its root. Blocks for git. */
+    public List<String> changedFiles() {
+        return git("diff", "--name-only", "-z", commit, "--").stream()
+                .flatMap(list -> Stream.of(list.split("\0", -1)))
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     /** Adds to the reason of a fork's failure how to provide a file that only the working tree has, if there is one. Blocks for git. */
@@ -77,8 +132,7 @@ public record RevisionTree(Path root, Path workingTree, String commit, String bu
         while (missing.getParent() != null && !Files.exists(workingDirectory().resolve(missing.getParent()))) {
             missing = missing.getParent();
         }
-        return "the revision runs in its own tree, which lacks the untracked " + missing
-                + ": if that is data, use --build-command "
+        return "the baseline's checkout lacks the untracked path " + missing + ": to link it, use --build-command "
                 + ShellCommand.quoted(buildCommand + " && ln -s "
                         + ShellCommand.quoted(here.resolve(missing).normalize().toString()) + ' '
                         + ShellCommand.quoted(root.relativize(workingDirectory().resolve(missing))

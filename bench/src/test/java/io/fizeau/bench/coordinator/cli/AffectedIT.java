@@ -144,9 +144,13 @@ class AffectedIT {
     @Test
     void shouldExitWithZeroButPassNothingIfNothingIsSelected() throws Exception {
         assertThat(run(NEW_CLASSES, "1", "--affected", "innocent", ExitStatus.OK))
-                .contains("Not measured: Demo.innocent", "nothing to check")
+                .contains("Not measured: Demo.innocent", "SKIPPED. 1 benchmark not measured")
                 .doesNotContain("PASSED");
-        assertThat(home.resolve("results")).doesNotExist();
+
+        final DryRun stored = DryRun.execute(
+                home, List.of("show", "--runs", home.resolve("results/runs").toString(), "--format", "json"));
+        assertThat(stored.status()).as(stored.err()).isZero();
+        assertThat(stored.out()).contains("SKIPPED", "Demo.innocent");
     }
 
     @Test
@@ -168,7 +172,7 @@ class AffectedIT {
                 Map.of("work", "1"));
 
         assertThat(run(home.resolve("new.jar").toString(), option, "innocent sliced renamed", ExitStatus.INVALID))
-                .contains("Undecided: Demo.sliced was not compared: only in base", "-e PATTERN");
+                .contains("Undecided: Demo.sliced was not compared: only in base", "-e 'demo\\.Demo\\.sliced$'");
     }
 
     @Test
@@ -179,7 +183,10 @@ class AffectedIT {
         String candidate = jar("new", NEW_CLASSES, "1");
 
         run(candidate, "--affected --part 0/2 --out " + runs, "cached", ExitStatus.OK);
-        assertThat(DryRun.execute(home, show).status()).isNotZero();
+        assertThat(DryRun.execute(home, show)).satisfies(early -> {
+            assertThat(early.status()).isEqualTo(ExitStatus.INVALID);
+            assertThat(early.out()).contains("missing: 1");
+        });
         run(candidate, "--affected --part 0/2 --out " + runs, "cached", ExitStatus.BAD_INPUT);
         assertThat(run(candidate, "--affected --part 1/2 --out " + runs, "cached", ExitStatus.FAILED))
                 .containsPattern("Demo.cached kind=b +throughput .* slower");
@@ -193,15 +200,18 @@ class AffectedIT {
                 .doesNotContain("INCOMPLETE");
     }
 
-    @Test
-    void shouldMergePartsThatAllSelectNothing() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"innocent, 0", "loaded, 3"})
+    void shouldMergePartsThatAllSelectNothingIfTheyHadTheSameBenchmarks(String otherPattern, int status)
+            throws Exception {
         String runs = home.resolve("matrix").toString();
-        run(OLD_CLASSES, "1", "--part 0/1 --out " + runs, "innocent", ExitStatus.OK);
+        run(OLD_CLASSES, "1", "--part 0/2 --out " + runs, "innocent", ExitStatus.OK);
+        run(OLD_CLASSES, "1", "--part 1/2 --out " + runs, otherPattern, ExitStatus.OK);
 
         DryRun merged = DryRun.execute(home, List.of("show", runs));
 
-        assertThat(merged.status()).as(merged.err()).isZero();
-        assertThat(merged.err()).contains("Not measured: Demo.innocent");
+        assertThat(merged.status()).as(merged.err()).isEqualTo(status);
+        assertThat(merged.out()).contains("Demo.innocent: not measured");
     }
 
     @Tag("release")

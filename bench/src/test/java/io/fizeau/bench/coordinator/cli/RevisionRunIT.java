@@ -65,6 +65,7 @@ class RevisionRunIT {
         assertThat(run(ExitStatus.OK, "HEAD")).contains("Nothing was measured", "identical code");
         write("conf/work", "2");
         assertThat(run(ExitStatus.OK, "HEAD", "--dry-run")).contains("4 rounds").doesNotContain("A/A");
+        assertThat(repository.resolve(".git/HEAD")).content().startsWith("ref:");
     }
 
     @Test
@@ -74,8 +75,8 @@ class RevisionRunIT {
 
         assertThat(run(ExitStatus.OK, "HEAD~1", "--affected", "--dry-run", "--", "tracked", "built", "innocent"))
                 .contains(
-                        "Affected: Demo.built: a JVM option names target/built/copy, which differs",
-                        "Affected: Demo.tracked: demo.Demo$Tracked names conf/work, which differs",
+                        "Affected: Demo.built: a JVM option may refer to target/built/copy, which differs",
+                        "Affected: Demo.tracked: demo.Demo$Tracked may read conf/work, which differs",
                         "Not measured: Demo.innocent");
     }
 
@@ -97,7 +98,7 @@ class RevisionRunIT {
     void shouldGiveTheCommandThatSharesUntrackedData() throws Exception {
         commit("1");
 
-        Matcher advice = Pattern.compile("lacks the untracked data: .* --build-command '(.*)'")
+        Matcher advice = Pattern.compile("lacks the untracked path data: .* --build-command '(.*)'")
                 .matcher(run(ExitStatus.INVALID, "HEAD~1", "--", "data"));
 
         assertThat(advice.find()).isTrue();
@@ -149,6 +150,8 @@ class RevisionRunIT {
         Function<List<String>, ProcessBuilder> inRepository = command -> {
             ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command)).directory(repository.toFile());
             builder.command().add(1, "-Dfizeau.work=" + repository);
+            // As in a git hook.
+            builder.environment().put("GIT_DIR", repository.resolve(".git").toString());
             return builder;
         };
         try (FizeauProcess fizeau = FizeauProcess.start(directory, inRepository, words.toArray(String[]::new))) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -266,6 +267,69 @@ class RevisionTest {
         revision.buildClassPath(terminal);
 
         assertThat(revision.tree().root().resolve("corpus/sample")).hasContent("old");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"installed, true", "own, false", "merged, false"})
+    void shouldFindAnInstalledJarInPlaceOfTheRevisionsOwn(String shaded, boolean isReplaced) throws Exception {
+        Files.writeString(
+                tree.resolve("pom.xml"),
+                "<project><parent><groupId>a.b</groupId></parent><artifactId>lib</artifactId></project>");
+        Path own = writeJar(tree.resolve("target/lib-1-SNAPSHOT.jar"), "own");
+        writeJar(directory.resolve("repository/a/b/lib/1-SNAPSHOT/lib-1-SNAPSHOT.jar"), "installed");
+
+        assertThat(ForeignClasses.findReplacedJar(
+                        List.of(writeJar(tree.resolve("shaded.jar"), shaded)),
+                        new MavenProjects(tree).installedJars(directory.resolve("repository"))))
+                .isEqualTo(Optional.of(own).filter(any -> isReplaced));
+    }
+
+    private static Path writeJar(Path jar, String setting) throws IOException {
+        Files.createDirectories(jar.getParent());
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("settings"));
+            out.write(setting.getBytes(StandardCharsets.UTF_8));
+        }
+        return jar;
+    }
+
+    @Test
+    void shouldBuildAnImportedPomInTheReactor() throws IOException {
+        Files.writeString(
+                Files.createDirectory(tree.resolve("bom")).resolve("pom.xml"),
+                "<project><artifactId>bom</artifactId><packaging>pom</packaging></project>");
+        Files.writeString(
+                tree.resolve("bench/pom.xml"),
+                "<project><dependencyManagement><dependencies><dependency><artifactId>bom</artifactId><scope>import</scope></dependency></dependencies></dependencyManagement></project>");
+
+        assertThat(new MavenProjects(tree).standaloneModules(tree.resolve("bench"), tree.resolve("bench/a.jar")))
+                .containsExactly(tree.resolve("bench"), tree.resolve("bom"));
+    }
+
+    @Test
+    void shouldUseTheRevisionsOwnLinksAndRelocatePathsWithSpaces() throws Exception {
+        Files.createDirectory(tree.resolve("my conf"));
+        Files.createSymbolicLink(tree.resolve("current"), Path.of("my conf"));
+        commit("old", "my conf/level", "old");
+        Files.delete(tree.resolve("current"));
+        Files.createSymbolicLink(tree.resolve("current"), Path.of("bench"));
+
+        Revision revision = Revision.ofJar("HEAD", ClassPath.parse("current").map(tree::resolve), "true", cache);
+
+        assertThat(revision.buildClassPath(terminal).get(0).resolve("level")).hasContent("old");
+        String options = "-Da=%s/my conf/level -Db=%<s/current:/usr/lib -Dc=%s/missing";
+        assertThat(revision.tree().relocate(options.formatted(tree, tree)))
+                .isEqualTo(options.formatted(revision.tree().root(), tree));
+    }
+
+    @Test
+    void shouldNotCountTheResultsAsALocalChange() throws Exception {
+        Revision revision = Revision.ofJar("HEAD", ClassPath.parse("bench").map(tree::resolve), "true", cache);
+        revision.buildClassPath(terminal);
+        Files.writeString(Files.createDirectory(tree.resolve("runs")).resolve("job.json"), "");
+
+        assertThat(revision.tree().equalsWorkingTree(tree.resolve("runs"))).isTrue();
+        assertThat(revision.tree().equalsWorkingTree(tree)).isFalse();
     }
 
     @Test
