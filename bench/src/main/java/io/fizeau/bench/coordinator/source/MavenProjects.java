@@ -63,7 +63,7 @@ final class MavenProjects {
             final Node root = parser.parse(pom.toFile());
             return Optional.of(
                     new Project(
-                            pom.getParent(),
+                            pom.resolveSibling(""),
                             String.join("", texts(root, "/project/groupId | /project[not(groupId)]/parent/groupId")),
                             String.join("", texts(root, "/project/artifactId")),
                             texts(root, "/project/packaging").contains("pom"),
@@ -163,7 +163,7 @@ final class MavenProjects {
                   <modules>%s</modules>
                 </project>
                 """.formatted(modules.stream()
-                .map(module -> "<module><![CDATA[" + pom.getParent().relativize(module) + "]]></module>")
+                .map(module -> "<module><![CDATA[" + pom.resolveSibling("").relativize(module) + "]]></module>")
                 .collect(Collectors.joining())));
     }
 }

@@ -179,7 +179,7 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
 
     /** The build runs where its forks will, because it may write absolute paths. */
     private void buildInClone(final Terminal terminal) {
-        final Path scratch = clonePath().getParent();
+        final Path scratch = clonePath().resolveSibling("");
         try {
             GitIgnore.createDirectories(directory);
             ScratchDirectory.recreate(scratch);
