@@ -16,6 +16,7 @@ FIGURES = {
     "recovery-and-model": ("recovery", "suite == 'recovery'", "recovery", 1),
     "goodput-and-loss": ("links", "suite == 'throughput'", "goodput", 1),
     "competing-flow": ("competing", "suite == 'competing'", "competing", 1),
+    "changing-link": ("changing-link", "suite == 'throughput'", "capacity", 1),
     "compression": ("compression", "suite == 'compression'", "compression", 1),
     "balancing": ("balancing", "suite == 'balancing'", "balancing", 1),
     "availability": ("partitions", "suite == 'failover'", "availability", 2),

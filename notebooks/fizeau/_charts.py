@@ -30,8 +30,11 @@ class Chart:
     caption: str
     description: dict
 
-    def draw(self, ax: Axes | None = None) -> Axes:
-        """Draws the chart on the given axes or in a new figure, and returns the axes."""
+    def draw(self, ax: Axes | None = None) -> Axes | np.ndarray:
+        """Draws the chart on the given axes or in a new figure, and returns the axes.
+
+        In a new figure, a chart with a panel below it has an array of two axes. Given axes get only the upper one.
+        """
         return _draw.panels([self.description], ax)
 
     def __repr__(self) -> str:
@@ -107,7 +110,8 @@ def restricted(description: dict, rows: set[int]) -> dict | None:
             lines.append({**line, "marks": marks})
     if has_rows and not is_shown:
         return None
-    return _without_empty_categories({**description, "lines": lines})
+    panel = {"below": restricted(description["below"], rows)} if "below" in description else {}
+    return _without_empty_categories({**description, "lines": lines, **panel})
 
 
 def _without_empty_categories(description: dict) -> dict:

@@ -46,6 +46,8 @@ def panels(
     charts: Sequence[dict], ax: Axes | None = None, columns: int | None = None, share: bool = False
 ) -> Axes | np.ndarray:
     """Draws each chart on its own axes, with one legend. Returns the axes, as an array if there are several."""
+    if ax is None and any("below" in chart for chart in charts):
+        return _stacked(charts)
     if ax is not None and len(charts) > 1:
         raise ValueError(f"these are {len(charts)} panels, but ax holds one: omit ax, or select rows with query()")
     if len(charts) > MAX_PANELS:
@@ -72,6 +74,20 @@ def panels(
     is_beside = width >= _MIN_WIDTH_FOR_SIDE_LEGEND and not any(_side_notes(chart, width) for chart in charts)
     _legend(axes, columns, handles, is_beside, may_grow=ax is None)
     return axes[0] if len(axes) == 1 else np.array(axes, dtype=object)
+
+
+def _stacked(charts: Sequence[dict]) -> np.ndarray:
+    """Draws each chart with its panel below it, on one x axis."""
+    parts = [
+        {key: value for key, value in part.items() if key != "below"}
+        for chart in charts
+        for part in (chart, {**chart["below"], "title": ""})
+    ]
+    axes = panels(parts, columns=1)
+    for upper, lower in zip(axes[::2], axes[1::2]):
+        lower.sharex(upper)
+        upper.set_xlabel("")
+    return axes
 
 
 def _marks(line: dict) -> list[Mark]:

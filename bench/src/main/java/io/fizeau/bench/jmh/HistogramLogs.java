@@ -4,6 +4,7 @@ import io.fizeau.bench.common.latency.Disturbance;
 import io.fizeau.bench.common.latency.LatencyBin;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.protocol.AtomicFile;
+import io.fizeau.results.run.LinkSample;
 import io.fizeau.results.run.SequenceEvent;
 import io.fizeau.results.run.TimelineBin;
 import java.io.ByteArrayOutputStream;
@@ -21,7 +22,7 @@ import org.HdrHistogram.HistogramLogWriter;
 
 /**
  * Writes a fork's histograms to {@code PREFIX-LABEL.hlog}, in HdrHistogram's log format with one interval per
- * measurement iteration, and its latency over time to {@code PREFIX-timeline.csv}. {@code PREFIX-sequence.csv} has the last iteration's recovery. The benchmark and its parameters are
+ * measurement iteration, and its latency over time to {@code PREFIX-timeline.csv}. {@code PREFIX-sequence.csv} has the last iteration's recovery, and {@code PREFIX-link.csv} its course on a changing link. The benchmark and its parameters are
  * in each log's header comment. Files are replaced atomically after each iteration. Not thread-safe.
  *
  * <p>If a write fails, all of the fork's files are deleted and the error is printed to JMH's log. JMH's results are
@@ -77,7 +78,14 @@ final class HistogramLogs {
                 AtomicFile.write(logFile(entry.getKey()), formatLog(entry.getKey(), histograms, total));
             }
             addTimeline(metrics, disturbances);
-            writeSequence(metrics.sequence());
+            writeCsv(
+                    SequenceEvent.FILE_SUFFIX,
+                    SequenceEvent.CSV_HEADER,
+                    metrics.sequence().stream().map(SequenceEvent::csvLine).toList());
+            writeCsv(
+                    LinkSample.FILE_SUFFIX,
+                    LinkSample.CSV_HEADER,
+                    metrics.linkSamples().stream().map(LinkSample::csvLine).toList());
         } catch (final IOException e) {
             hasFailed = true;
             intervals.keySet().forEach(label -> deleteIncomplete(logFile(label)));
@@ -112,13 +120,11 @@ final class HistogramLogs {
         }
     }
 
-    private void writeSequence(final List<SequenceEvent> events) throws IOException {
-        if (!events.isEmpty()) {
-            final StringBuilder csv = new StringBuilder(SequenceEvent.CSV_HEADER + '\n');
-            events.forEach(event -> csv.append(event.csvLine()).append('\n'));
+    private void writeCsv(final String suffix, final String header, final List<String> lines) throws IOException {
+        if (!lines.isEmpty()) {
             AtomicFile.write(
-                    directory.resolve(prefix + '-' + SequenceEvent.FILE_SUFFIX),
-                    csv.toString().getBytes(StandardCharsets.UTF_8));
+                    directory.resolve(prefix + '-' + suffix),
+                    (header + '\n' + String.join("\n", lines) + '\n').getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.latency.LatencyBin;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.load.OpenLoopCounts;
 import io.fizeau.bench.fork.load.PhaseReport;
+import io.fizeau.results.run.LinkSample;
 import io.fizeau.results.run.SequenceEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param counts the message counters; {@link OpenLoopCounts#NONE} for a closed loop, which cannot lose messages.
  * @param scalars the scalar metrics, such as the cost per message and protocol counters.
  * @param sequence the packets and responses around one loss; usually empty.
+ * @param linkSamples the course of a stream over a changing rate; usually empty.
  * @param hasWarmUpCheck whether JIT activity and an improving score indicate an incomplete warm-up.
  */
 public record IterationMetrics(
@@ -29,6 +31,7 @@ public record IterationMetrics(
         OpenLoopCounts counts,
         List<SecondaryMetric> scalars,
         List<SequenceEvent> sequence,
+        List<LinkSample> linkSamples,
         boolean hasWarmUpCheck) {
     /** The label of the response time: from the intended send time to the response. */
     public static final String RESPONSE = "response";
@@ -66,7 +69,7 @@ public record IterationMetrics(
     public IterationMetrics with(final List<SecondaryMetric> additionalScalars) {
         final List<SecondaryMetric> allScalars = new ArrayList<>(scalars);
         allScalars.addAll(additionalScalars);
-        return new IterationMetrics(distributions, counts, allScalars, sequence, hasWarmUpCheck);
+        return new IterationMetrics(distributions, counts, allScalars, sequence, linkSamples, hasWarmUpCheck);
     }
 
     /** Returns a copy with an additional distribution in nanoseconds, or this if the distribution is empty. */
@@ -76,22 +79,28 @@ public record IterationMetrics(
         }
         final Map<String, LatencyDistribution> allDistributions = new LinkedHashMap<>(distributions);
         allDistributions.put(label, distribution);
-        return new IterationMetrics(allDistributions, counts, scalars, sequence, hasWarmUpCheck);
+        return new IterationMetrics(allDistributions, counts, scalars, sequence, linkSamples, hasWarmUpCheck);
     }
 
     /** Returns a copy with other message counters. */
     public IterationMetrics withCounts(final OpenLoopCounts newCounts) {
-        return new IterationMetrics(distributions, newCounts, scalars, sequence, hasWarmUpCheck);
+        return new IterationMetrics(distributions, newCounts, scalars, sequence, linkSamples, hasWarmUpCheck);
     }
 
     /** Returns a copy with the events of a time-sequence chart. */
     public IterationMetrics withSequence(final List<SequenceEvent> events) {
-        return new IterationMetrics(distributions, counts, scalars, events, hasWarmUpCheck);
+        return new IterationMetrics(distributions, counts, scalars, events, linkSamples, hasWarmUpCheck);
+    }
+
+    /** Returns a copy with the course of a stream. JMH's score then follows the link's rate, so it shows no steady state. */
+    public IterationMetrics withLinkSamples(final List<LinkSample> samples) {
+        return new IterationMetrics(
+                distributions, counts, scalars, sequence, samples, hasWarmUpCheck && samples.isEmpty());
     }
 
     /** Returns a copy for a result that timers or a link determine. Neither the compilers nor JMH's score show its steady state. */
     public IterationMetrics withoutWarmUpCheck() {
-        return new IterationMetrics(distributions, counts, scalars, sequence, false);
+        return new IterationMetrics(distributions, counts, scalars, sequence, linkSamples, false);
     }
 
     /** Returns the metrics of an open loop. */
@@ -102,7 +111,7 @@ public record IterationMetrics(
         distributions.put(SCHEDULE_LAG, report.scheduleLag());
         distributions.put(SEND_LAG, report.sendLag());
         distributions.put(FLIGHT, report.flightTime());
-        return new IterationMetrics(distributions, report.counts(), costMetrics, List.of(), true);
+        return new IterationMetrics(distributions, report.counts(), costMetrics, List.of(), List.of(), true);
     }
 
     /**
@@ -117,12 +126,13 @@ public record IterationMetrics(
                 OpenLoopCounts.NONE,
                 costMetrics,
                 List.of(),
+                List.of(),
                 true);
     }
 
     /** Returns the metrics of a load that records no latencies. */
     public static IterationMetrics ofCostMetrics(final List<SecondaryMetric> costMetrics) {
-        return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, costMetrics, List.of(), true);
+        return new IterationMetrics(Map.of(), OpenLoopCounts.NONE, costMetrics, List.of(), List.of(), true);
     }
 
     /** Returns the response times over time, or else the service times, in chronological order; empty if there are none. */

@@ -177,7 +177,7 @@ public class CompetingBenchmark extends ClientServerBenchmark {
     private void randomizePhase() {
         // Unlike the parameter, the link's impairment has the round's seed.
         final Impairment applied = Impairment.parse(link.report().getOrDefault("impairment", impair));
-        final long bitsPerSecond = applied.toServer().rateBitsPerSecond();
+        final long bitsPerSecond = applied.toServer().meanBitsPerSecond();
         if (bitsPerSecond > 0) {
             final long burstUs = BURST_BITS * 1_000_000 / bitsPerSecond;
             link.apply(applied.withMinJitterToClient(TimeUnit.MICROSECONDS.toNanos(burstUs)));

@@ -6,6 +6,7 @@ import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.ChartMetric;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -35,6 +36,9 @@ final class CompetingSuite extends Suite {
                         SuiteColumn.of("share", SHARE),
                         SuiteColumn.of("queueing", QUEUEING_DELAY).inAbridgedTable(),
                         SuiteColumn.of("drops", QUEUE_DROPS))
+                .chart(SuiteChart.trend("share", "share of the goodput", SHARE, LinkParameter.QUEUE)
+                        .withLinearAxes()
+                        .withDescription("Each transport shares the bottleneck with a CUBIC flow, so 50% is fair."))
                 .chart(SuiteChart.stackedBars(
                                 "competing",
                                 "goodput",
@@ -68,7 +72,7 @@ final class CompetingSuite extends Suite {
     }
 
     @Override
-    public boolean supportsLink(final LinkKind link) {
+    public boolean supportsLink(final LinkKind link, final Map<String, String> params) {
         return link.forwardsIpPackets();
     }
 
@@ -93,7 +97,7 @@ final class CompetingSuite extends Suite {
         if (TrialImpairment.of(row.params(), Impairment.NONE)
                         .impairment()
                         .toServer()
-                        .rateBitsPerSecond()
+                        .meanBitsPerSecond()
                 == 0) {
             throw TransportException.badRequest(
                     "suite competing needs a bottleneck: give --impair a rate, such as delay=10ms:rate=20mbit:queue=50k");

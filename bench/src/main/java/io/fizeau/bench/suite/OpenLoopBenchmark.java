@@ -2,12 +2,14 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.workload.Workload;
+import io.fizeau.bench.fork.fixture.BackgroundTraffic;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.OpenLoopTrial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.OpenLoop;
 import io.fizeau.core.settings.SendMode;
+import java.util.Map;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -55,9 +57,13 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     @Param("constant")
     public String arrivals;
 
-    /** The number of connections, used round-robin. */
+    /** The number of connections, used round-robin; or per-size, for one connection for each size class. */
     @Param("1")
-    public int connections;
+    public String connections;
+
+    /** The other traffic on the emulated link: none, or cubic for a bulk TCP flow towards the server. */
+    @Param(BackgroundTraffic.NONE)
+    public String background;
 
     /**
      * The number of client threads: 1 (the sender polls between sends), 2 (a separate receiver thread), or auto (by
@@ -94,11 +100,12 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
      */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        final OpenLoopParams openLoopParams =
-                OpenLoopParams.parse(rate, arrivals, connections, clientThreads, deadline, seed);
+        final Workload messages = Workload.ofParams(workload, payload);
+        final OpenLoopParams openLoopParams = OpenLoopParams.parse(rate, arrivals, 1, clientThreads, deadline, seed)
+                .withConnections(connections, messages);
         final TrialSettings settings = settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes)
                 .withServiceTime(service)
-                .withWorkload(Workload.ofParams(workload, payload));
+                .withWorkload(messages);
         trial = OpenLoopTrial.open(
                 settings,
                 openLoopParams,
@@ -107,6 +114,9 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
                                 ? IterationExtension.limit(maxExtension).toSeconds()
                                 : 0),
                 VERIFIED_MESSAGES);
+        if (BackgroundTraffic.isSelected(Map.of(BackgroundTraffic.PARAM, background))) {
+            trial.startBackgroundTraffic();
+        }
         loop = trial.loop();
         remainingWarmUpIterations = params.getWarmup().getCount();
     }

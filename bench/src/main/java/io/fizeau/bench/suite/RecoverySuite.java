@@ -12,9 +12,11 @@ import io.fizeau.results.suite.SuiteChart;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The suite of {@link LossRecoveryBenchmark}. Its metrics are those of {@link io.fizeau.bench.fork.recovery.Recovery}. */
 final class RecoverySuite extends Suite {
@@ -87,7 +89,12 @@ final class RecoverySuite extends Suite {
     }
 
     @Override
-    public boolean supportsLink(final LinkKind link) {
+    public Set<ImpairmentFeature> linkFeatures() {
+        return LossPattern.LINK_FEATURES;
+    }
+
+    @Override
+    public boolean supportsLink(final LinkKind link, final Map<String, String> params) {
         return link.hasUserSpaceRelay();
     }
 

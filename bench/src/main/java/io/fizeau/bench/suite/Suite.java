@@ -1,5 +1,16 @@
 package io.fizeau.bench.suite;
 
+import static io.fizeau.transports.link.impair.ImpairmentFeature.AQM;
+import static io.fizeau.transports.link.impair.ImpairmentFeature.BLACKOUT;
+import static io.fizeau.transports.link.impair.ImpairmentFeature.CORRUPTION;
+import static io.fizeau.transports.link.impair.ImpairmentFeature.DELAY;
+import static io.fizeau.transports.link.impair.ImpairmentFeature.DUPLICATION;
+import static io.fizeau.transports.link.impair.ImpairmentFeature.LOSS;
+import static io.fizeau.transports.link.impair.ImpairmentFeature.POLICER;
+import static io.fizeau.transports.link.impair.ImpairmentFeature.RATE;
+import static io.fizeau.transports.link.impair.ImpairmentFeature.REORDERING;
+import static io.fizeau.transports.link.impair.ImpairmentFeature.TIMED_BURSTS;
+
 import io.fizeau.bench.common.pin.CpuRequest;
 import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
@@ -14,10 +25,13 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A benchmark as the planner sees it. By default, it has one client and one server, accepts every transport, and runs in
@@ -112,8 +126,17 @@ public class Suite {
         return false;
     }
 
-    /** Returns whether an emulator has all that the suite asks of its link. */
-    public boolean supportsLink(final LinkKind link) {
+    /**
+     * Returns the impairments under which the suite's results hold. The planner rejects any other.
+     *
+     * @implSpec the default omits a changing rate, which needs a {@link io.fizeau.bench.fork.fixture.Trial} that knows its warm-up.
+     */
+    public Set<ImpairmentFeature> linkFeatures() {
+        return EnumSet.of(LOSS, TIMED_BURSTS, BLACKOUT, DELAY, REORDERING, DUPLICATION, CORRUPTION, RATE, AQM, POLICER);
+    }
+
+    /** Returns whether an emulator has all that a row with these parameters asks of its link. */
+    public boolean supportsLink(final LinkKind link, final Map<String, String> params) {
         return true;
     }
 

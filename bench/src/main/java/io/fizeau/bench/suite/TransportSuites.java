@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.fork.fixture.BackgroundTraffic;
 import io.fizeau.bench.fork.fixture.BulkFlow;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.IterationTimes;
@@ -12,11 +13,15 @@ import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The suites that measure the latency, throughput, loss recovery and security overhead of transports. */
 public final class TransportSuites implements SuiteProvider {
@@ -51,7 +56,7 @@ public final class TransportSuites implements SuiteProvider {
 
     /** Messages on a schedule; latency is measured from the intended send time. */
     public static final Suite OPEN_LOOP =
-            new EchoSuite(SuiteDescriptor.builder("openloop", "OpenLoopBenchmark.offered", "Open loop")
+            new OpenLoopSuite(SuiteDescriptor.builder("openloop", "OpenLoopBenchmark.offered", "Open loop")
                     .messageLatency()
                     .diagnosed()
                     .loop(LoadModel.OPEN)
@@ -191,9 +196,13 @@ public final class TransportSuites implements SuiteProvider {
     }
 
     private static class SlicedSuite extends Suite {
-
         SlicedSuite(final SuiteDescriptor descriptor) {
             super(descriptor);
+        }
+
+        @Override
+        public Set<ImpairmentFeature> linkFeatures() {
+            return EnumSet.allOf(ImpairmentFeature.class);
         }
 
         @Override
@@ -202,7 +211,7 @@ public final class TransportSuites implements SuiteProvider {
         }
     }
 
-    private static final class EchoSuite extends Suite {
+    private static class EchoSuite extends SlicedSuite {
 
         EchoSuite(final SuiteDescriptor descriptor) {
             super(descriptor);
@@ -233,9 +242,37 @@ public final class TransportSuites implements SuiteProvider {
         @Override
         public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
             final Duration time = path.roundTrip().multipliedBy(100L * IterationExtension.TAIL_EPISODES);
-            return path.hasRandomLoss()
+            return path.hasRandomLoss() && !path.hasChangingRate()
                     ? Collections.min(List.of(time, IterationExtension.limit(params)))
                     : Duration.ZERO;
+        }
+    }
+
+    private static final class OpenLoopSuite extends EchoSuite {
+        OpenLoopSuite(final SuiteDescriptor descriptor) {
+            super(descriptor);
+        }
+
+        @Override
+        public boolean supportsLink(final LinkKind link, final Map<String, String> params) {
+            return link.forwardsIpPackets() || !BackgroundTraffic.isSelected(params);
+        }
+
+        @Override
+        public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
+            return super.pathTimes(path, params)
+                    .atLeast(BackgroundTraffic.isSelected(params) ? path.backgroundTimes() : IterationTimes.ZERO);
+        }
+
+        @Override
+        public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
+            return BackgroundTraffic.isSelected(params) ? BackgroundTraffic.minTimes(path) : IterationTimes.ZERO;
+        }
+
+        @Override
+        public void validate(final RowRequest row) {
+            super.validate(row);
+            BackgroundTraffic.check(row.params());
         }
     }
 

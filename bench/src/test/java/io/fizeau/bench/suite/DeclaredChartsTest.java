@@ -2,6 +2,7 @@ package io.fizeau.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.ChartForm;
 import io.fizeau.results.suite.ChartMetric;
 import io.fizeau.results.suite.Metric;
@@ -40,8 +41,8 @@ class DeclaredChartsTest {
 
         for (String parameter : parameters) {
             assertThat(catalog.find(suite.benchmark()))
-                    .allSatisfy(
-                            benchmark -> assertThat(catalog.params(benchmark)).containsKey(parameter));
+                    .allSatisfy(benchmark -> assertThat(catalog.params(benchmark))
+                            .containsKey(parameter.equals(LinkParameter.QUEUE) ? LinkParameter.NAME : parameter));
             assertThat(parameter).isNotEqualTo(suite.comparedParameter()).isNotIn(suite.qualifiers());
         }
     }

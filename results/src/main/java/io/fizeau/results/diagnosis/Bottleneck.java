@@ -4,6 +4,8 @@ package io.fizeau.results.diagnosis;
 public enum Bottleneck {
     /** The link's rate limit. */
     LINK_RATE("link rate", "send fewer bytes: --full shows the wire bytes per message"),
+    /** The queue that other packets keep at the link's bottleneck. */
+    LINK_QUEUE("link queue", "shorten the queue or manage it: compare with queue=32k or aqm=codel"),
     /** The propagation delay. */
     LINK_DELAY("link delay", "only a shorter path or fewer round trips help"),
     /** Lost packets, and the reaction of the protocol to them. */

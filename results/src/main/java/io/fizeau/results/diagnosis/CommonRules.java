@@ -114,7 +114,7 @@ final class CommonRules {
                 LINK_DROPS,
                 "the link",
                 QUEUE_DROPS,
-                "the link's full queue",
+                "the bottleneck",
                 Counter.NETWORK_DROPS,
                 "the network",
                 SOCKET_DROPS,

@@ -72,14 +72,16 @@ public enum Counter {
     RTT("link:rtt", "ns"),
     /** See {@link LinkLoad#DROPS}. */
     LINK_DROPS(LinkLoad.DROPS),
-    /** The packets that found the link's queue full. */
+    /** The packets that the link's bottleneck dropped. */
     QUEUE_DROPS("link:queueDrops.norm", "#/op"),
     /** The packets that a real network lost, for any reason. It is inferred from the retransmissions. */
     NETWORK_DROPS("network:drops.norm", "#/op"),
     /** The serialisation delay at the link's rate, in both directions. */
     TRANSMISSION_TIME("link:transmission.norm", "ns/op"),
-    /** The mean time of a packet in the queue of the link's rate limit, summed over both directions. */
-    QUEUE_DELAY("link:queueDelay", "ns"),
+    /** The serialisation delay of the largest request and the largest response; absent unless there are several size classes. */
+    MAX_TRANSMISSION_TIME("link:maxTransmission", "ns"),
+    /** See {@link LinkLoad#QUEUE_DELAY}. */
+    QUEUE_DELAY(LinkLoad.QUEUE_DELAY),
     /** See {@link LinkLoad#UTILIZATION}. */
     LINK_UTILIZATION(LinkLoad.UTILIZATION),
     /** See {@link LinkLoad#RELAY_BUSY}. */

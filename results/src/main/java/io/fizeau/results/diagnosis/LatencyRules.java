@@ -29,6 +29,7 @@ final class LatencyRules {
             LatencyRules::lateTransfers,
             LatencyRules::linkRate,
             LatencyRules::linkDelay,
+            LatencyRules::linkQueue,
             CommonRules::emulator,
             CommonRules::cpuShortage,
             CommonRules::generator);
@@ -89,7 +90,9 @@ final class LatencyRules {
         final boolean isClosedLoop = row.load() == Load.CLOSED_LOOP;
         // The messages behind a lost one wait for its retransmission.
         final double delayedPerLoss = isClosedLoop ? 1 : Math.max(1, latencyNs / row.get(MESSAGE_INTERVAL));
-        final double losslessNs = row.sum(RTT, TRANSMISSION_TIME) + workNs(row) + MAX_UNEXPLAINED_NS;
+        final double pathNs = row.sum(RTT)
+                + Math.max(row.sum(TRANSMISSION_TIME), Math.min(row.sum(Counter.QUEUE_DELAY), row.sum(MEDIAN_LATENCY)));
+        final double losslessNs = pathNs + workNs(row) + MAX_UNEXPLAINED_NS;
         if (!(row.drops() * delayedPerLoss >= share
                 && row.get(RETRANSMISSIONS) != 0
                 && !row.overflowsInPauses()
@@ -100,7 +103,7 @@ final class LatencyRules {
         final double timeouts = isClosedLoop || Double.isNaN(row.get(Counter.TIMEOUTS))
                 ? row.drops()
                 : row.get(Counter.TIMEOUTS) * delayedPerLoss;
-        final boolean isExplained = latencyNs <= MAX_RECOVERY_RTTS * row.sum(RTT, TRANSMISSION_TIME, MESSAGE_INTERVAL)
+        final boolean isExplained = latencyNs <= MAX_RECOVERY_RTTS * (pathNs + row.sum(MESSAGE_INTERVAL))
                 || timeouts >= share
                 || row.mathisConstant() >= 1;
         return Optional.of(
@@ -130,6 +133,18 @@ final class LatencyRules {
         final double delayNs = row.get(RTT) / (row.isFanOut() && row.get(Counter.RELAY_BUSY) >= 0 ? 2 : 1);
         return Diagnosis.when(
                 dominates(row, delayNs) && !row.undercutsRoundTrip(), Bottleneck.LINK_DELAY, roundTripsText(row));
+    }
+
+    /** The mean is over packets, so a few large messages can raise it far above what the median message meets. */
+    private static Optional<Diagnosis> linkQueue(final Evidence row) {
+        final double queueNs = row.get(Counter.QUEUE_DELAY);
+        return Diagnosis.when(
+                queueNs > row.sum(TRANSMISSION_TIME)
+                        && dominates(row, row.sum(RTT) + queueNs)
+                        && row.get(MEDIAN_LATENCY) >= CommonRules.DOMINANT_LATENCY_FRACTION * queueNs,
+                Bottleneck.LINK_QUEUE,
+                "packets spend a mean of " + row.text(Counter.QUEUE_DELAY) + " in the link's queues, of a p50 of "
+                        + row.text(MEDIAN_LATENCY));
     }
 
     private static Optional<Diagnosis> oneSide(final Evidence row) {

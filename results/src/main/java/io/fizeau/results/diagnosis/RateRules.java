@@ -96,7 +96,7 @@ final class RateRules {
                 row.get(LINK_UTILIZATION) >= (overflows ? OVERFLOWING_LINK : FULL_LINK) && !row.exceedsLinkRate(),
                 Bottleneck.LINK_RATE,
                 "the link's utilisation is " + row.text(LINK_UTILIZATION)
-                        + (overflows ? ", and its queue overflows" : ""));
+                        + (overflows ? ", and it drops the excess" : ""));
     }
 
     private static Optional<Diagnosis> slowSubscriber(final Evidence row) {

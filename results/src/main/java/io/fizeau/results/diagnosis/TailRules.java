@@ -21,6 +21,7 @@ final class TailRules {
     /** The first rule that applies decides. A pause also causes drops, queues and schedule lag, so it comes first. */
     private static final List<Function<Evidence, Optional<Diagnosis>>> BY_PRECEDENCE = List.of(
             TailRules::jvmPauses,
+            TailRules::largeMessages,
             LatencyRules::loss,
             TailRules::linkQueue,
             TailRules::stalls,
@@ -103,6 +104,18 @@ final class TailRules {
         final boolean isServer = kind == DisturbanceKind.SERVER_GC || kind == DisturbanceKind.SERVER_SAFEPOINT;
         return NumberFormats.pluralize(pauses.getCount(), isGc(kind) ? "GC pause" : "safepoint pause") + " in the "
                 + (isServer ? "server" : "client") + ", up to " + NumberFormats.duration((double) pauses.getMax());
+    }
+
+    /** A large message also overflows a short queue. But without random loss, that adds little to its serialisation. */
+    private static Optional<Diagnosis> largeMessages(final Evidence row) {
+        final double transmissionNs = row.get(Counter.MAX_TRANSMISSION_TIME);
+        return Diagnosis.when(
+                transmissionNs >= longDelayNs(row)
+                        && excessNs(row) >= DOMINANT_LATENCY_FRACTION * transmissionNs
+                        && row.get(Counter.LINK_UTILIZATION) >= row.tail().fraction()
+                        && row.sum(Counter.LINK_DROPS) == 0,
+                Bottleneck.LINK_RATE,
+                "the serialisation of a large message takes up to " + row.text(Counter.MAX_TRANSMISSION_TIME));
     }
 
     private static Optional<Diagnosis> linkQueue(final Evidence row) {

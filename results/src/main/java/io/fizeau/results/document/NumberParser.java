@@ -40,6 +40,11 @@ public final class NumberParser {
         return parse(text, BIT_RATE_UNITS);
     }
 
+    /** Parses a size with a binary suffix: {@code 64k} is 65,536. */
+    public static double bytes(final String text) {
+        return parse(text.matches("\\d+") ? text + 'b' : text, Map.of("b", 1.0, "k", 0x1p10, "m", 0x1p20, "g", 0x1p30));
+    }
+
     /** Parses a count or a message rate: {@code 10k} is 10,000, and {@code 2M} is 2,000,000. */
     public static double count(final String text) {
         final String number = text.strip().toLowerCase(Locale.ROOT);

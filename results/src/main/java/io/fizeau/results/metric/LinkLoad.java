@@ -20,8 +20,14 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** The packets per message that the emulated link lost regardless of its load. */
     public static final Metric DROPS = Metric.descriptive("link:drops.norm", "#/op");
 
-    /** The fraction of its rate that the busier direction used; absent if the rate is unlimited or uncertain. */
+    /** The fraction of its capacity that the busier direction used; absent if the rate is unlimited or uncertain. */
     public static final Metric UTILIZATION = Metrics.fraction("link:utilization");
+
+    /** The mean time of a packet in the bottleneck, summed over both directions. */
+    public static final Metric QUEUE_DELAY = Metric.descriptive("link:queueDelay", "ns");
+
+    /** The goodput of a bulk TCP flow beside the measured messages; absent without one. */
+    public static final Metric BACKGROUND_GOODPUT = Metric.descriptive("background:goodput", "Mbit/s");
 
     /** The bytes of the busier direction per RTT. */
     public static final Metric BYTES_PER_RTT = Metric.descriptive("link:bytesPerRtt", "B");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.Document;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  *     within the category.
  * @param series in legend order.
  * @param isHorizontal whether the categories run downwards and y to the right, which suits long names.
+ * @param below a further panel with the same x axis.
  */
 public record Chart(
         String name,
@@ -25,7 +27,8 @@ public record Chart(
         ChartAxis y,
         List<String> categories,
         List<ChartSeries> series,
-        boolean isHorizontal) {
+        boolean isHorizontal,
+        Optional<Chart> below) {
     Chart(
             final String name,
             final String title,
@@ -34,12 +37,12 @@ public record Chart(
             final ChartAxis y,
             final List<String> categories,
             final List<ChartSeries> series) {
-        this(name, title, description, x, y, categories, series, false);
+        this(name, title, description, x, y, categories, series, false, Optional.empty());
     }
 
     /**
      * Returns a new JSON object with {@code name}, {@code title}, {@code caption}, the axes {@code x} and {@code y}, the categories
-     * as {@code names}, {@code horizontal} if true, and the series as {@code lines}.
+     * as {@code names}, {@code horizontal} if true, the series as {@code lines}, and any panel as {@code below}.
      *
      * <p>Each of a line's {@code marks} is {@code [x, y, min, max, kind, note, row]}, and may be cut short: {@code [x]} is a gap,
      * and {@code [x, y]} a plain valid value. If all marks belong to one row, the line has the {@code row} instead. The values of y
@@ -51,7 +54,16 @@ public record Chart(
 
     /** Returns a horizontal copy of a chart with categories. */
     Chart horizontal() {
-        return new Chart(name, title, description, x, y, categories, series, true);
+        return new Chart(name, title, description, x, y, categories, series, true, below);
+    }
+
+    Chart withoutPanel() {
+        return new Chart(name, title, description, x, y, categories, series, isHorizontal, Optional.empty());
+    }
+
+    /** Returns a copy with a panel below it. */
+    Chart above(final Chart panel) {
+        return new Chart(name, title, description, x, y, categories, series, isHorizontal, Optional.of(panel));
     }
 
     /** Returns whether any point has a value. */
@@ -92,7 +104,7 @@ public record Chart(
     }
 
     private Chart covering(final List<Double> values) {
-        return new Chart(name, title, description, x, y.covering(values), categories, series, isHorizontal);
+        return new Chart(name, title, description, x, y.covering(values), categories, series, isHorizontal, below);
     }
 
     private boolean has(final PointKind kind) {

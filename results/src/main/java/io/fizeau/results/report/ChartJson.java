@@ -28,6 +28,7 @@ final class ChartJson {
         chart.categories().forEach(name -> node.withArray("names").add(name));
         node.set("x", axis(chart.x()));
         node.set("y", axis(chart.y()));
+        chart.below().ifPresent(panel -> node.set("below", of(panel)));
         final ArrayNode lines = node.putArray("lines");
         final Map<String, Map<String, Integer>> stylesByColour = new HashMap<>();
         for (final ChartSeries series : chart.series()) {

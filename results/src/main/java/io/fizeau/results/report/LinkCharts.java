@@ -28,9 +28,9 @@ final class LinkCharts {
         return LinkParameter.of(key).lossPercent();
     }
 
-    /** Returns the title of a scenario without its random packet loss. */
-    static String titleWithoutLoss(final Scenario scenario) {
-        final String link = LinkParameter.of(scenario.key()).withoutLoss();
+    /** Returns the title of a scenario without one setting of its link. */
+    static String titleWithout(final Scenario scenario, final String setting) {
+        final String link = LinkParameter.of(scenario.key()).without(setting);
         return Document.joinNonEmpty(
                 ", ", scenario.titleWithout(LinkParameter.NAME), link.isEmpty() ? "" : "link " + link);
     }
@@ -41,7 +41,8 @@ final class LinkCharts {
             scenario.members().stream()
                     .filter(member -> lossPercent(member.key()) >= 0
                             && RowMetrics.find(member.row(), "goodput").isPresent())
-                    .forEach(member -> groups.computeIfAbsent(titleWithoutLoss(scenario), title -> new ArrayList<>())
+                    .forEach(member -> groups.computeIfAbsent(
+                                    titleWithout(scenario, LinkParameter.LOSS), title -> new ArrayList<>())
                             .add(member));
         }
         final List<Chart> charts = new ArrayList<>();

@@ -263,7 +263,8 @@ final class PageBuilder {
                         "Chart: " + chart.title() + ". The arrow keys show the values; a table follows."))
                 .append("\"></div><div class=\"legend\"></div>");
         body.append("<details><summary>as a table</summary></details></figure>\n");
-        charts.add(chart);
+        charts.add(chart.withoutPanel());
+        chart.below().ifPresent(this::chart);
     }
 
     List<Chart> charts() {

@@ -36,6 +36,7 @@ public final class RunCharts {
         details.add(ChartSection.of("percentiles", "Percentiles", curves.charts(evaluation, rows, palette)));
         details.add(TimelineSection.of(evaluation, rows, palette, problems));
         details.add(ChartSection.of("goodput", "Goodput and loss", LinkCharts.goodputCharts(evaluation, palette)));
+        details.add(CapacitySection.of(evaluation, palette, problems));
         details.add(SequenceSection.of(evaluation, palette, problems));
         problems.addAll(curves.problems());
     }

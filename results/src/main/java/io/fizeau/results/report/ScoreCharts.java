@@ -309,7 +309,8 @@ final class ScoreCharts {
                 rows.parameter().isPresent() ? y : y.withDirection(metric),
                 categories,
                 series,
-                rows.parameter().isEmpty());
+                rows.parameter().isEmpty(),
+                Optional.empty());
     }
 
     /** Lines that differ only in their variant have one colour. In a horizontal chart, colours group the rows by benchmark. */

@@ -4,6 +4,7 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.ChartForm;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteChart;
@@ -40,7 +41,17 @@ final class SuiteCharts {
     List<Chart> of(final List<Scenario> scenarios) {
         final List<SuiteChart> declared = scenarios.get(0).suite().charts();
         final List<Chart> charts = new ArrayList<>();
-        declared.forEach(chart -> draw(chart, scenarios).forEach(charts::add));
+        // A trend over the queue size replaces the bars of its scenarios.
+        final boolean hasQueueTrend =
+                declared.stream().anyMatch(chart -> chart.parameter().equals(LinkParameter.QUEUE));
+        final List<Scenario> withBars =
+                groupBy(scenarios, scenario -> TrendCharts.titleWithout(scenario, LinkParameter.QUEUE)).stream()
+                        .filter(group -> group.size() == 1)
+                        .flatMap(List::stream)
+                        .toList();
+        declared.forEach(chart -> draw(
+                        chart, hasQueueTrend && chart.form() == ChartForm.STACKED_BARS ? withBars : scenarios)
+                .forEach(charts::add));
         TrendCharts.mostVariedParameter(scenarios).ifPresent(parameter -> {
             for (final List<Scenario> group : groupBy(scenarios, evaluation::leadMetric)) {
                 final SuiteChart trend = SuiteChart.trend(

@@ -5,6 +5,7 @@ import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Document;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.SuiteChart;
 import java.util.ArrayList;
@@ -39,7 +40,11 @@ final class TrendCharts {
 
     /** Returns the title of a scenario without what the axis of a parameter shows. */
     static String titleWithout(final Scenario scenario, final String parameter) {
-        return parameter.equals(IMPAIR) ? LinkCharts.titleWithoutLoss(scenario) : scenario.titleWithout(parameter);
+        return switch (parameter) {
+            case IMPAIR -> LinkCharts.titleWithout(scenario, LinkParameter.LOSS);
+            case LinkParameter.QUEUE -> LinkCharts.titleWithout(scenario, parameter);
+            default -> scenario.titleWithout(parameter);
+        };
     }
 
     /**
@@ -53,7 +58,9 @@ final class TrendCharts {
         if (positions.size() < 2) {
             return Optional.empty();
         }
-        final AxisScale scale = chart.linear() ? AxisScale.LINEAR : AxisScale.ofParameter(positions);
+        final AxisScale scale = chart.linear() && !parameter.equals(LinkParameter.QUEUE)
+                ? AxisScale.LINEAR
+                : AxisScale.ofParameter(positions);
         final Map<String, Map<Double, ScenarioMember>> membersByName = new LinkedHashMap<>();
         for (final Scenario scenario : scenarios) {
             final double position = position(scenario, parameter);
@@ -103,6 +110,7 @@ final class TrendCharts {
     private static String axisLabel(final String parameter) {
         return switch (parameter) {
             case IMPAIR -> "packet loss (%)";
+            case LinkParameter.QUEUE -> "queue size (KiB)";
             case "messageBytes" -> "message size (B)";
             case "rate" -> "offered rate (1/s)";
             default -> parameter;
@@ -113,6 +121,7 @@ final class TrendCharts {
     private static double position(final Scenario scenario, final String parameter) {
         return switch (parameter) {
             case IMPAIR -> LinkCharts.lossPercent(scenario.key());
+            case LinkParameter.QUEUE -> LinkParameter.of(scenario.key()).queueBytes() / 1024;
             case "messageBytes" -> scenario.key().messageBytes();
             default -> scenario.key().number(parameter);
         };

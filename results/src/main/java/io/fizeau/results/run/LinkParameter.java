@@ -21,7 +21,12 @@ public final class LinkParameter {
     /** The parameters that configure TCP on a link. In every suite, they are part of a row's name. */
     public static final List<String> TCP_SETTINGS = List.of("congestion", "rtoMin", SLOW_START_AFTER_IDLE);
 
-    private static final String LOSS = "loss";
+    /** The setting of {@link #lossPercent()}. */
+    public static final String LOSS = "loss";
+
+    /** The setting of {@link #queueBytes()}. A chart can use it as a parameter. */
+    public static final String QUEUE = "queue";
+
     private static final String TO_SERVER = "up.";
     private static final List<String> DIRECTIONS = List.of(TO_SERVER, "down.");
 
@@ -77,16 +82,34 @@ public final class LinkParameter {
         return value(direction, name).isEmpty() ? 0 : NumberParser.percent(value(direction, name));
     }
 
-    /** Returns the rate limit, or NaN if there is none. */
+    /** Returns whether either direction has a rate limit. */
+    public boolean hasRateLimit() {
+        return DIRECTIONS.stream()
+                .anyMatch(direction -> !value(direction, "rate").isEmpty());
+    }
+
+    /** Returns whether either direction has a changing rate, active queue management or a policer. */
+    public boolean hasDynamicBottleneck() {
+        return DIRECTIONS.stream()
+                .anyMatch(direction -> value(direction, "rate").matches("@.*|.*/.*")
+                        || !(value(direction, "aqm") + value(direction, "police")).isEmpty());
+    }
+
+    /** Returns the size of the queue, or NaN if there is none. */
+    public double queueBytes() {
+        return NumberParser.bytes(value(QUEUE));
+    }
+
+    /** Returns the rate limit, or NaN if there is no constant one. */
     public double bitsPerSecond() {
         return NumberParser.bitsPerSecond(value("rate"));
     }
 
-    /** Returns the impairment without {@link #lossPercent()}; empty if nothing else remains. */
-    public String withoutLoss() {
+    /** Returns the impairment without a setting such as {@link #LOSS}; empty if nothing else remains. */
+    public String without(final String name) {
         return settings.entrySet().stream()
                 .filter(setting ->
-                        !setting.getKey().equals(LOSS) && !setting.getKey().equals(TO_SERVER + LOSS))
+                        !setting.getKey().equals(name) && !setting.getKey().equals(TO_SERVER + name))
                 .map(setting -> setting.getKey() + '=' + setting.getValue())
                 .collect(Collectors.joining(":"));
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
  */
 public final class RecordedLatencies {
     /** The instance for a fork without logs. */
-    static final RecordedLatencies NONE = new RecordedLatencies(Map.of(), Optional.empty(), Optional.empty(), "", 0);
+    static final RecordedLatencies NONE =
+            new RecordedLatencies(Map.of(), Optional.empty(), Optional.empty(), Optional.empty(), "", 0);
 
     private static final Pattern JMH_FILE = Pattern.compile("jmh/([^/]+)\\.json$");
     private static final String SUFFIX = ".hlog";
@@ -34,6 +36,7 @@ public final class RecordedLatencies {
     private final Map<String, RunFile> logs;
     private final Optional<RunFile> timelineFile;
     private final Optional<RunFile> sequenceFile;
+    private final Optional<RunFile> linkFile;
     private final String benchmark;
     private final int intervalCount;
     private final Map<String, HistogramLog> cache = new ConcurrentHashMap<>();
@@ -43,10 +46,12 @@ public final class RecordedLatencies {
             final Map<String, RunFile> logs,
             final Optional<RunFile> timelineFile,
             final Optional<RunFile> sequenceFile,
+            final Optional<RunFile> linkFile,
             final String benchmark,
             final int intervalCount) {
         this.timelineFile = timelineFile;
         this.sequenceFile = sequenceFile;
+        this.linkFile = linkFile;
         this.logs = logs;
         this.benchmark = benchmark;
         this.intervalCount = intervalCount;
@@ -74,6 +79,9 @@ public final class RecordedLatencies {
                         .filter(files::contains)
                         .map(files::file),
                 Optional.of(prefix + SequenceEvent.FILE_SUFFIX)
+                        .filter(files::contains)
+                        .map(files::file),
+                Optional.of(prefix + LinkSample.FILE_SUFFIX)
                         .filter(files::contains)
                         .map(files::file),
                 fork.key().benchmark(),
@@ -159,6 +167,24 @@ public final class RecordedLatencies {
         }
         events.sort(Comparator.comparingLong(SequenceEvent::timeUs));
         return events;
+    }
+
+    /**
+     * Reads the course of a stream over a changing rate, in chronological order; empty if the fork has none.
+     *
+     * @throws CorruptLogException if the file is unusable.
+     */
+    public List<LinkSample> linkSamples() throws CorruptLogException {
+        final List<String> lines = linkFile.isEmpty() ? List.of(LinkSample.CSV_HEADER) : csvLines(linkFile);
+        if (!lines.get(0).equals(LinkSample.CSV_HEADER)) {
+            throw new CorruptLogException("has an unknown header");
+        }
+        final TreeMap<Long, LinkSample> samples = new TreeMap<>();
+        for (final String line : lines.subList(1, lines.size())) {
+            final LinkSample sample = LinkSample.parse(line);
+            samples.merge(sample.endMs(), sample, LinkSample::plus);
+        }
+        return List.copyOf(samples.tailMap(1L).values());
     }
 
     private static List<String> csvLines(final Optional<RunFile> csvFile) throws CorruptLogException {

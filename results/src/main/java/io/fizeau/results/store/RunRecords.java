@@ -198,7 +198,7 @@ final class RunRecords {
                 finiteOrNull(link.delayNs()),
                 finiteOrNull(link.lossPercent()),
                 finiteOrNull(link.bitsPerSecond()),
-                textOrNull(link.withoutLoss()),
+                textOrNull(link.without(LinkParameter.LOSS)),
                 diagnosis.map(found -> found.bottleneck().label()).orElse(null),
                 diagnosis.map(Diagnosis::evidence).orElse(null),
                 textOrNull(scenario.fullTitle()),

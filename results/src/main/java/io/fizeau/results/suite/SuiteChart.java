@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the chart's id in the export: up to 40 lower-case letters, digits and hyphens. Several charts may share it.
  * @param quantity the title of the value axis, without the unit.
- * @param parameter the JMH parameter of a {@link ChartForm#TREND} or of {@link ChartForm#POINTS}; otherwise empty.
+ * @param parameter the JMH parameter of a {@link ChartForm#TREND} or of {@link ChartForm#POINTS}, or {@code queue} for a trend
+ *     over the size of the link's queue; otherwise empty.
  * @param metrics one, or for bars up to {@value #MAX_METRICS} with the same unit.
  * @param model the prediction for the metric of a trend or of points, in its unit; null for none. Rows may lack it.
  * @param note a metric whose value is printed beside stacked bars; null for none.

@@ -131,6 +131,8 @@ public record RunTable(RunEvaluation evaluation) implements CommandOutput {
                         Stream.of(SizeClass.values()).flatMap(sizeClass -> sizeClass.reportedMetrics().stream()),
                         Stream.of(Metrics.REPLAY_SPEED, Metrics.REPLAY_FRACTION),
                         SuiteColumn.CPU.metrics().stream(),
+                        SuiteTable.linkColumns(List.of(scenario), true).stream()
+                                .flatMap(column -> column.metrics().stream()),
                         Stream.of(Metrics.PROCESS_CPU),
                         SuiteColumn.ALLOCATION.metrics().stream())
                 .flatMap(stream -> stream)

@@ -10,8 +10,11 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.MetricReaders;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
@@ -152,7 +155,9 @@ final class SuiteTable {
                 declaredColumns.add(column);
             }
         }
-        if (!isFull && suite.columns().stream().noneMatch(SuiteColumn::abridged)) {
+        final List<SuiteColumn> linkColumns = linkColumns(scenarios, isFull);
+        declaredColumns.addAll(linkColumns);
+        if (!isFull && linkColumns.isEmpty() && suite.columns().stream().noneMatch(SuiteColumn::abridged)) {
             declaredColumns.add(SuiteColumn.CPU);
         }
         final Set<String> presentMetricIds = declaredColumns.stream()
@@ -168,6 +173,29 @@ final class SuiteTable {
         columns.addAll(declaredColumns);
         columns.add(SuiteColumn.of("process CPU", Metrics.PROCESS_CPU));
         return columns;
+    }
+
+    /** Returns the columns of a bottleneck. The abridged table has them only if its rate or its queue is not simply the transport's to fill. */
+    static List<SuiteColumn> linkColumns(final List<Scenario> scenarios, final boolean isFull) {
+        final boolean isShown = scenarios.get(0).suite().diagnosed()
+                && scenarios.stream().anyMatch(scenario -> {
+                    final LinkParameter link = LinkParameter.of(scenario.key());
+                    return isFull
+                            ? link.hasRateLimit()
+                            : link.hasDynamicBottleneck()
+                                    || scenario.members().stream()
+                                            .anyMatch(member -> RowMetrics.value(
+                                                            member.row(), LinkLoad.BACKGROUND_GOODPUT)
+                                                    .isPresent());
+                });
+        final boolean isStream = scenarios.get(0).primaryMetrics().contains(Metrics.THROUGHPUT);
+        return Stream.of(
+                        SuiteColumn.of("utilisation", LinkLoad.UTILIZATION),
+                        SuiteColumn.of("queueing", LinkLoad.QUEUE_DELAY),
+                        SuiteColumn.of("background", LinkLoad.BACKGROUND_GOODPUT))
+                .skip(isFull || isStream ? 0 : 1)
+                .filter(any -> isShown)
+                .toList();
     }
 
     /** A percentile under load says nothing about pauses that are too rare for it, or for the measured time. */

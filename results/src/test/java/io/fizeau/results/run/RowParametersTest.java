@@ -23,7 +23,7 @@ class RowParametersTest {
 
         assertThat(List.of(link.delayNs(), link.lossPercent(), link.bitsPerSecond()))
                 .containsExactly(delayNs, lossPercent, rate);
-        assertThat(link.withoutLoss()).isEqualTo(rest);
+        assertThat(link.without(LinkParameter.LOSS)).isEqualTo(rest);
     }
 
     @Test

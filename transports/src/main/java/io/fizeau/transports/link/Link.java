@@ -53,6 +53,12 @@ public interface Link extends AutoCloseable {
      */
     Blackout blackout(Duration duration);
 
+    /** Replaces each changing rate with its mean, until {@link #seekRates}. */
+    default void holdMeanRates() {}
+
+    /** Moves each changing rate to a time within its schedule, which may be negative. After {@link #apply}, the first packet meets time 0. */
+    default void seekRates(final long offsetNs) {}
+
     /** Plants a loss among the {@link #observedPackets}, in addition to the schedule. Its clock is {@link System#nanoTime()}. */
     default void plant(final PlantedLoss loss) {
         throw TransportException.badRequest("this link cannot plant a loss: use --link tun");

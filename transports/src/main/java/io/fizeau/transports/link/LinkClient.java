@@ -52,6 +52,16 @@ public record LinkClient(Path socketPath) {
         return new Blackout(Long.parseLong(line(lines, 0)), Long.parseLong(line(lines, 1)));
     }
 
+    /** Calls {@link Link#holdMeanRates}. */
+    public void holdMeanRates() {
+        call(LinkControlServer.HOLD);
+    }
+
+    /** Calls {@link Link#seekRates}. */
+    public void seekRates(final long offsetNs) {
+        call(LinkControlServer.SEEK + ' ' + offsetNs);
+    }
+
     /** Calls {@link Link#cubicRoute}. */
     public CubicRoute cubicRoute() {
         final List<String> lines = call(LinkControlServer.CUBIC);

@@ -8,6 +8,7 @@ import io.fizeau.transports.link.impair.PlantedLoss;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.agrona.ErrorHandler;
 
@@ -35,6 +37,8 @@ public final class LinkControlServer implements AutoCloseable {
     static final String REACH = "reach";
     static final String APPLY = "apply";
     static final String BLACKOUT = "blackout";
+    static final String HOLD = "hold";
+    static final String SEEK = "seek";
     static final String PLANT = "plant";
     static final String PACKETS = "packets";
     static final String LOSSES = "losses";
@@ -60,6 +64,7 @@ public final class LinkControlServer implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 256;
 
     private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
+    private final List<Path> sharedFiles = new CopyOnWriteArrayList<>();
     private final Link link;
     private final ErrorHandler errors;
     private final Path directory;
@@ -98,6 +103,15 @@ public final class LinkControlServer implements AutoCloseable {
         }
     }
 
+    /** Writes a file beside the socket, for the processes of the run. It is deleted with the server. */
+    public void share(final String name, final String content) {
+        try {
+            sharedFiles.add(Files.writeString(directory.resolve(name), content));
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot write " + directory.resolve(name) + ": " + e.getMessage(), e);
+        }
+    }
+
     /** Returns the socket path, which is the value of {@link #PROPERTY} for the processes of the run. */
     public Path path() {
         return socketPath;
@@ -108,6 +122,9 @@ public final class LinkControlServer implements AutoCloseable {
         try {
             serverChannel.close();
             Files.deleteIfExists(socketPath);
+            for (final Path file : sharedFiles) {
+                Files.deleteIfExists(file);
+            }
             Files.deleteIfExists(directory);
         } catch (final IOException e) {
             errors.onError(e);
@@ -165,6 +182,8 @@ public final class LinkControlServer implements AutoCloseable {
                 case REACH -> lines.add(link.routeTo(Address.parse(fields[1])).text());
                 case APPLY -> link.apply(Impairment.parse(fields[1]));
                 case BLACKOUT -> addTimes(lines, link.blackout(Duration.ofMillis(Long.parseLong(fields[1]))));
+                case HOLD -> link.holdMeanRates();
+                case SEEK -> link.seekRates(Long.parseLong(fields[1]));
                 case PLANT -> link.plant(PlantedLoss.parse(fields[1]));
                 case PACKETS ->
                     link.observedPackets(Long.parseLong(fields[1])).forEach(packet -> lines.add(packet.text()));

@@ -2,7 +2,9 @@ package io.fizeau.transports.link;
 
 import io.fizeau.core.transport.Availability;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A network emulation back end, discovered with {@link java.util.ServiceLoader}; see {@link Links}.
@@ -34,7 +36,18 @@ public interface LinkKind {
      *
      * @param transportSpec a transport spec, such as {@code tcp-nio+crc32c}.
      */
-    Optional<String> unsupportedReason(Impairment impairment, String transportSpec);
+    default Optional<String> unsupportedReason(final Impairment impairment, final String transportSpec) {
+        return Links.unsupportedReason(name(), transportSpec).or(() -> unsupportedReason(impairment));
+    }
+
+    /** Returns a one-line reason why the link cannot apply the impairment to any transport, or empty if it can. */
+    default Optional<String> unsupportedReason(final Impairment impairment) {
+        return ImpairmentFeature.unsupported(impairment, features())
+                .map(text -> "link=" + name() + ' ' + text + ": use link=tun");
+    }
+
+    /** Returns what the link can emulate. */
+    Set<ImpairmentFeature> features();
 
     /**
      * Returns whether a user-space thread relays each packet, which limits the packet rate. Only such a link can

@@ -201,7 +201,7 @@ public final class ExperimentKeys {
             "impair",
             FOR_TRANSPORTS,
             OptionGroup.NETWORK,
-            ValueType.LIST,
+            ValueType.impairments(),
             "IMPAIRMENT",
             "the network impairments to emulate, such as loss=1%:delay=2ms,loss=1%:burst=4:rate=50mbit");
     public static final ExperimentKey<String> LINK = register(

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.fork.fixture.IterationTimes;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.error.TransportException;
 import java.net.URLEncoder;
@@ -131,6 +132,23 @@ public record JmhArguments(
     public JmhArguments withPriming(final Suite suite, final Duration time) {
         final boolean isSkipped = !Suite.isPrimed(fixedTimes(suite).warmUp(), warmUpLimit());
         return new JmhArguments(options, warmup, minTimes, isSkipped ? Duration.ZERO : time, isBlock);
+    }
+
+    /** Returns a copy whose measurement iterations have the {@link NetworkPath#representativeTime} of a path. */
+    public JmhArguments onChangingRate(final NetworkPath path) {
+        if (!path.hasChangingRate()) {
+            return this;
+        }
+        final Duration time = path.representativeTime(toDuration(measurementTime()));
+        return new JmhArguments(
+                new OptionsBuilder()
+                        .parent(options)
+                        .measurementTime(TimeValue.milliseconds(time.toMillis()))
+                        .build(),
+                warmup,
+                new IterationTimes(minTimes.warmUp(), Duration.ZERO),
+                priming,
+                isBlock);
     }
 
     /** Returns a copy with the same warm-up, and one measurement iteration of exactly the given time. */

@@ -1,10 +1,10 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.bench.common.workload.Workload;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.settings.CommonOptions;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /** The names of the benchmark parameters that the planner sets. */
@@ -60,6 +60,6 @@ public final class Params {
 
     /** Returns the number of connections of a row, or 0 if it has no such parameter. */
     public static int connections(final Map<String, String> row) {
-        return Integer.parseInt(Objects.requireNonNull(row.getOrDefault(CONNECTIONS, "0")));
+        return row.containsKey(CONNECTIONS) ? OpenLoopParams.connectionCount(row) : 0;
     }
 }

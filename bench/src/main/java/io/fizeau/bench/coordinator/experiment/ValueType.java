@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.transports.link.impair.CapacityTraces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -114,6 +115,18 @@ record ValueType<T>(
             final ClassPath resolved = ClassPath.parse(text).map(resolve);
             return resolved.namesCode() || Files.exists(Path.of(resolved.toString())) ? resolved.toString() : text;
         });
+    }
+
+    /** Returns the type of impairments, whose capacity traces are read at once and then known by their stored names. */
+    static ValueType<List<String>> impairments() {
+        return of(
+                        ValueArity.COMMA_SEPARATED,
+                        List.<String>of(),
+                        (name, texts) -> texts.stream()
+                                .map(text -> CapacityTraces.load(text, UnaryOperator.identity()))
+                                .toList(),
+                        LIST.formatter)
+                .withResolver(CapacityTraces::load);
     }
 
     private ValueType<T> withResolver(final BiFunction<String, UnaryOperator<Path>, String> resolver) {

@@ -65,6 +65,7 @@ public final class EmulatedRunLink implements RunLink {
                 requirements.rows().stream().filter(requirements::usesLink).toList());
         link.release();
         this.controlServer = LinkControlServer.serve(link, errorHandler);
+        requirements.traces().forEach(controlServer::share);
     }
 
     /**

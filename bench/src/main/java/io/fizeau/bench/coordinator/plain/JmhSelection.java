@@ -11,6 +11,7 @@ import io.fizeau.bench.coordinator.plan.Planner;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.SuitePlanner;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.fork.fixture.BackgroundTraffic;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.bench.suite.Suite;
@@ -107,6 +108,7 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
             throw TransportException.badRequest("it has no parameter impair");
         }
         params.remove(Params.IMPAIR, List.of(SuiteDescriptor.NONE)); // the annotation's default needs no link
+        params.remove(BackgroundTraffic.PARAM, List.of(BackgroundTraffic.NONE));
         Experiment experiment = Experiment.ofSuites()
                 .with(ExperimentKeys.SUITES, List.of(simpleName(benchmark)))
                 .with(ExperimentKeys.ROUNDS, 1)

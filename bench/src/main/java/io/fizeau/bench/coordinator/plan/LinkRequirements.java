@@ -9,6 +9,7 @@ import io.fizeau.core.transport.Availability;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.Links;
+import io.fizeau.transports.link.impair.CapacityTraces;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.LinkDirection;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,6 +86,13 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
+    /** Returns the content of the capacity traces, by stored name. */
+    public Map<String, String> traces() {
+        final Map<String, String> traces = new TreeMap<>();
+        impairments().forEach(impairment -> traces.putAll(CapacityTraces.contents(impairment)));
+        return traces;
+    }
+
     /** Returns the impairments and the link name for the manifest, or {@code none} if there is no link. */
     public String describe(final Optional<LinkKind> link) {
         return link.map(kind -> String.join(
@@ -144,7 +153,7 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
     private List<LinkKind> linksByPreference() {
         final boolean isHighRate = impairments().stream()
                 .flatMap(impairment -> Stream.of(LinkDirection.values()).map(impairment::direction))
-                .anyMatch(direction -> direction.rateBitsPerSecond() > MAX_USER_SPACE_BITS_PER_SECOND);
+                .anyMatch(direction -> direction.peakBitsPerSecond() > MAX_USER_SPACE_BITS_PER_SECOND);
         return isHighRate
                 ? Links.all().stream()
                         .sorted(Comparator.comparing(LinkKind::hasUserSpaceRelay))
@@ -162,8 +171,9 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
         }
         for (final PlannedRow row : rows) {
             final Suite suite = Suites.forPlanning(row.benchmark());
-            if (usesLink(row) && !suite.supportsLink(kind)) {
-                return Optional.of("it does not support suite " + suite.label());
+            if (usesLink(row) && !suite.supportsLink(kind, row.params())) {
+                return Optional.of("it does not support suite " + suite.label()
+                        + (suite.supportsLink(kind, Map.of()) ? " with these parameters" : ""));
             }
         }
         final Optional<String> rowReason = rows.stream()

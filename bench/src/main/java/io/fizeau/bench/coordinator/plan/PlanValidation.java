@@ -13,6 +13,8 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
@@ -34,6 +36,8 @@ import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.aeron.AeronProperties;
+import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -312,6 +316,21 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 ExperimentYaml.JMH,
                 () -> Suites.forPlanning(row.benchmark())
                         .validate(new RowRequest(params, registry, request.isRemote(), request.usesHosts())));
+        final Suite suite = Suites.forPlanning(row.benchmark());
+        ImpairmentFeature.unsupported(
+                        TrialImpairment.of(params, Impairment.NONE).impairment(), suite.linkFeatures())
+                .ifPresent(text -> {
+                    throw new ExperimentException("impair", "--impair: suite " + suite.label() + ' ' + text);
+                });
+        if (OpenLoopParams.PER_SIZE.equals(params.get(Params.CONNECTIONS))
+                && benchmarks.stream()
+                        .flatMap(benchmark -> benchmark.workload().sizes().stream())
+                        .noneMatch(sizes -> sizes.param().equals(params.get(Params.WORKLOAD))
+                                && !sizes.bounds().reportedClasses().isEmpty())) {
+            throw new ExperimentException(
+                    ExperimentYaml.JMH,
+                    String.valueOf(OpenLoopParams.oneSizeClassError().getMessage()));
+        }
     }
 
     /** Rejects a row that {@code --flamegraph} cannot profile. */

@@ -18,6 +18,7 @@ import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.bench.fork.fixture.BackgroundTraffic;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
@@ -314,6 +315,9 @@ public final class SuitePlanner implements RowCatalog {
                 params.put(Params.RATE, List.of(DEFAULT_RATE_OVER_LINK));
             }
         }
+        if (!settings.params().containsKey(BackgroundTraffic.PARAM)) {
+            params.remove(BackgroundTraffic.PARAM, List.of(BackgroundTraffic.NONE));
+        }
         if (request.isSweep()) {
             params.replace(IterationExtension.PARAM, List.of("0s")); // the search sets the duration of each step
         }
@@ -338,9 +342,11 @@ public final class SuitePlanner implements RowCatalog {
             for (final PlannedRow row : rows) {
                 if (row.benchmark().equals(benchmark.benchmark())) {
                     final IterationTimes times = minTimes(benchmark.suite(), row, path.ofRow(row.params()));
-                    final JmhArguments ofFork = jmh.withMinTimes(new IterationTimes(
+                    final JmhArguments lengthened = jmh.withMinTimes(new IterationTimes(
                             isWarmUpSet ? Duration.ZERO : times.warmUp(),
                             isMeasurementSet ? Duration.ZERO : times.measurement()));
+                    final JmhArguments ofFork =
+                            isMeasurementSet ? lengthened : lengthened.onChangingRate(path.ofRow(row.params()));
                     jmhByRow.put(
                             row,
                             WorkloadLabel.isRequest(row.params())

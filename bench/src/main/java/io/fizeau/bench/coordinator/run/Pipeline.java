@@ -15,6 +15,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.hosts.SlurmJob;
 import io.fizeau.bench.coordinator.jar.JarSource;
 import io.fizeau.bench.coordinator.plan.HostCapabilities;
+import io.fizeau.bench.coordinator.plan.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.Planner;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
@@ -273,6 +274,9 @@ public final class Pipeline {
                     file.isPresent() ? Files.readString(file.get()) : storedYaml(source.repeatable(plan)));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read " + file.orElseThrow() + ": " + e.getMessage(), e);
+        }
+        if (plan.rows() instanceof SuitePlan) {
+            new LinkRequirements(plan.schedule().rows(), false).traces().forEach(folder::writeTrace);
         }
         if (!plan.host().serverManifest().isEmpty()) {
             folder.writeRemoteManifest(plan.host().serverManifest());

@@ -239,6 +239,11 @@ public final class RunFolder {
         writeAtomically(EXPERIMENT_FILE, redaction.redactText(yaml));
     }
 
+    /** Writes a capacity trace beside the experiment, which refers to it by that name. */
+    public void writeTrace(final String storedName, final String content) {
+        writeAtomically(storedName, content);
+    }
+
     /** Writes the interventions of {@code --why} so far. */
     public void writeInterventions(final List<Intervention> interventions) {
         writeObject(Intervention.FILE, Map.of("schema", Intervention.SCHEMA, "interventions", interventions));

@@ -58,6 +58,8 @@ public final class TransportCounters implements AutoCloseable {
     private final AtomicInteger connectionCount = new AtomicInteger();
     private volatile @Nullable Connection firstConnection; // written by the connecting thread
 
+    private boolean hasOtherTraffic; // written by declareOtherTraffic
+
     // Written by begin.
     private CounterSet clientAtStart = NO_COUNTERS;
     private CounterSet serverAtStart = NO_COUNTERS;
@@ -81,6 +83,11 @@ public final class TransportCounters implements AutoCloseable {
         if (connectionCount.getAndIncrement() == 0) {
             firstConnection = connection;
         }
+    }
+
+    /** Declares that another flow crosses the link, so that only the counters of the measured sockets describe the transport. */
+    public void declareOtherTraffic() {
+        hasOtherTraffic = true;
     }
 
     /** Returns the number of connections that the client has opened. */
@@ -138,7 +145,11 @@ public final class TransportCounters implements AutoCloseable {
     }
 
     private SocketTable serverSockets(final SocketTable ofThisNamespace, final HostTraffic serverHost) {
-        return serverOutsideNamespace.isPresent() ? serverHost.sockets() : ofThisNamespace;
+        if (serverOutsideNamespace.isPresent()) {
+            return serverHost.sockets();
+        }
+        return ofThisNamespace.filter(
+                socket -> !hasOtherTraffic || port(socket.localAddress()) == port(endpoints.listenAddress()));
     }
 
     private CounterSet readDeclaredCounters() {
@@ -152,8 +163,9 @@ public final class TransportCounters implements AutoCloseable {
         final CounterSet client = readClientCounters().since(clientAtStart);
         final HostTraffic serverHost = readServerHost(shouldListSockets());
         final SocketTable serverSockets = serverSockets(sockets, serverHost);
-        final CounterSet tcp =
-                protocol() == WireProtocol.TCP ? ofKnownHosts(namespace.tcp(), serverHost.tcp()) : NO_COUNTERS;
+        final CounterSet tcp = protocol() == WireProtocol.TCP && !hasOtherTraffic
+                ? ofKnownHosts(namespace.tcp(), serverHost.tcp())
+                : NO_COUNTERS;
         final CounterSet server = readServerCounters(serverHost).since(serverAtStart);
         final CounterSet declared = readDeclaredCounters().since(declaredAtStart);
         final CounterSet sent = serverOutsideNamespace
@@ -234,6 +246,9 @@ public final class TransportCounters implements AutoCloseable {
         final boolean hasAllSockets = clientSockets.connections().size() >= connectionCount()
                 && !Double.isNaN(ofClient)
                 && (!Double.isNaN(ofServer) || endpoints.serverHost().isEmpty());
+        if (hasOtherTraffic) {
+            return hasAllSockets ? ofClient + ofServer : Double.NaN;
+        }
         return serverOutsideNamespace.isPresent() && hasAllSockets
                 ? sum(ofClient, ofServer)
                 : ofBothHosts(namespace.tcp(), serverHost.tcp(), "RetransSegs");
@@ -366,7 +381,7 @@ public final class TransportCounters implements AutoCloseable {
      * if the client connects through a proxy, because the proxy would double the loopback count.
      */
     private double onWire(final CounterSet byDevice) {
-        if (!byDevice.isAvailable()) {
+        if (!byDevice.isAvailable() || hasOtherTraffic) {
             return Double.NaN;
         }
         if (endpoints.connectAddress().startsWith("127.")) {

@@ -10,6 +10,7 @@ import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.ConnectionState;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.SendStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,11 +49,12 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     private final ThreadFactory threadFactory;
     private final RequestWriter requests;
     private final @Nullable SizeClassRecorder sizeClasses;
+    private final @Nullable SizeClassSender perSize;
     private final PacedSender sender;
     private final List<ResponseTracker> trackers = new ArrayList<>();
     private final List<OpenLoopConnection> connections = new ArrayList<>();
     private final List<ReceiverThread> receivers = new ArrayList<>();
-    private final RoundRobinSink sink = new RoundRobinSink();
+    private final ConnectionSink sink = new ConnectionSink();
     private final PhaseState phaseState = new PhaseState();
     private final StallDetector stallDetector;
     private int phase;
@@ -82,6 +84,8 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         this.threadFactory = threadFactory;
         this.requests = new RequestWriter(settings, context.runId());
         this.sizeClasses = SizeClassRecorder.of(settings.workload());
+        this.perSize =
+                loopSettings.isPerSize() ? new SizeClassSender(context, connections, loopSettings.deadlineNs()) : null;
         this.sender = new PacedSender(
                 replayedTrace()
                         .<SendSchedule>map(trace -> new TraceSchedule(trace, ratePerSecond()))
@@ -152,6 +156,9 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         requests.begin(phase, check);
         if (sizeClasses != null) {
             sizeClasses.reset();
+        }
+        if (perSize != null) {
+            perSize.begin(phase, check);
         }
         sender.begin(phase);
         trackers.forEach(ResponseTracker::open);
@@ -270,6 +277,9 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         elapsedNs = Math.max(1, endNs - startNs);
         unsentCount = sender.finish(endNs, endNs + loopSettings.deadlineNs());
         if (!awaitResponses(endNs + loopSettings.deadlineNs())) {
+            while (perSize != null && perSize.hasBacklog()) {
+                sink.idle(Long.MAX_VALUE);
+            }
             awaitBacklog();
             awaitOvertakenResponses();
         }
@@ -386,6 +396,11 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
                 : sizeClasses.drain(counts.missing() > 0 ? counts.scheduled() : 0, loopSettings.deadlineNs());
     }
 
+    /** Returns what the first messages of a phase put on the wire. */
+    public OfferedBits offeredBits(final long messageCount) {
+        return OfferedBits.of(settings, messageCount);
+    }
+
     /** Returns the trace that sets the send times, if any. */
     public Optional<ReplayTrace> replayedTrace() {
         return settings.workload().trace();
@@ -460,18 +475,26 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     }
 
     private void connectAll() {
-        // Each delivering thread has its own tracker.
+        // Each delivering thread has its own tracker, unless its messages are not every n-th.
         final boolean isSingleDeliveryThread = switch (loopSettings.responseThread()) {
             case SENDER -> true;
             case RECEIVER -> !settings.guarantees().ioModel().isThreadPerConnection();
             case TRANSPORT -> loopSettings.connections() == 1;
         };
-        final int trackerCount = isSingleDeliveryThread ? 1 : loopSettings.connections();
+        final int trackerCount = isSingleDeliveryThread || perSize != null ? 1 : loopSettings.connections();
         while (trackers.size() < trackerCount) {
             trackers.add(new ResponseTracker(sender, trackerCount, loopSettings.connections()));
         }
+        if (perSize != null && settings.guarantees().has(Guarantee.RELIABLE)) {
+            trackers.get(0).judgeQueueInSendOrder();
+        }
         for (int i = 0; i < loopSettings.connections(); i++) {
-            connections.add(new OpenLoopConnection(context, phaseState, trackers.get(i % trackerCount), sizeClasses));
+            connections.add(new OpenLoopConnection(
+                    context,
+                    phaseState,
+                    trackers.get(i % trackerCount),
+                    sizeClasses,
+                    perSize == null ? OpenLoopConnection.ROUND_ROBIN : i));
         }
         LoadConnection.connectAll(
                 connections,
@@ -511,12 +534,15 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         return responseCount;
     }
 
-    /** Sends round-robin over the connections. */
-    private final class RoundRobinSink implements PacedSink {
+    /** Sends over the connections: round-robin, or by size class. */
+    private final class ConnectionSink implements PacedSink {
         private int idlesUntilCheck = IDLES_PER_CHECK;
 
         @Override
         public SendStatus offer(final long sequence, final long intendedNs) {
+            if (perSize != null) {
+                return perSize.offer(requests, sequence, intendedNs);
+            }
             final int count = connections.size();
             final OpenLoopConnection connection =
                     count == 1 ? connections.get(0) : connections.get((int) (sequence % count));
@@ -551,6 +577,9 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         }
 
         private int pollOnce() {
+            if (perSize != null) {
+                perSize.retry();
+            }
             PollLog.beforePoll();
             if (loopSettings.responseThread() != ResponseThread.SENDER) {
                 return PollLog.afterPoll(0);

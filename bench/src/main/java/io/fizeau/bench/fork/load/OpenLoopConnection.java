@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** One connection of an open loop. Its callbacks run on the delivering thread. */
 final class OpenLoopConnection extends LoadConnection {
+    /** The index of a connection that is used round-robin. */
+    static final int ROUND_ROBIN = -1;
+
+    private final int index;
     private final PhaseState phaseState;
     private final StallDetector stallDetector;
     private final ResponseTracker tracker;
@@ -23,8 +27,10 @@ final class OpenLoopConnection extends LoadConnection {
             final ClientContext context,
             final PhaseState phaseState,
             final ResponseTracker tracker,
-            final @Nullable SizeClassRecorder sizeClasses) {
+            final @Nullable SizeClassRecorder sizeClasses,
+            final int index) {
         super(context);
+        this.index = index;
         this.phaseState = phaseState;
         this.stallDetector = context.stallDetector();
         this.tracker = tracker;
@@ -59,7 +65,11 @@ final class OpenLoopConnection extends LoadConnection {
             if (deliveryLog != null) {
                 deliveryLog.record(intendedNs, nowNs);
             }
-            if (tracker.onResponse(BenchmarkFrame.sequence(buffer, offset), intendedNs, nowNs) && sizeClasses != null) {
+            final long sequence = BenchmarkFrame.sequence(buffer, offset);
+            final boolean hasLatency = index == ROUND_ROBIN
+                    ? tracker.onResponse(sequence, intendedNs, nowNs)
+                    : tracker.onSharedResponse(index, sequence, intendedNs, nowNs);
+            if (hasLatency && sizeClasses != null) {
                 sizeClasses.record(BenchmarkFrame.tag(buffer, offset), intendedNs, nowNs);
             }
             stallDetector.heartbeat(nowNs);

@@ -12,10 +12,12 @@ import java.util.concurrent.TimeUnit;
  * @param arrivals the send schedule.
  * @param deadlineNs the response time after which a message counts as late; also the drain timeout at the end of a
  *     phase.
- * @param connections the number of connections, used round-robin.
+ * @param connections the number of connections.
  * @param responseThread the thread that receives the responses.
+ * @param isPerSize whether each size class of the workload has its own connection; otherwise they are used round-robin.
  */
-public record OpenLoopSettings(Arrivals arrivals, long deadlineNs, int connections, ResponseThread responseThread) {
+public record OpenLoopSettings(
+        Arrivals arrivals, long deadlineNs, int connections, ResponseThread responseThread, boolean isPerSize) {
     /** The maximum number of connections. */
     public static final int MAX_CONNECTIONS = 10_000;
 
@@ -27,6 +29,15 @@ public record OpenLoopSettings(Arrivals arrivals, long deadlineNs, int connectio
 
     private static final long MIN_DEADLINE_NS = TimeUnit.MICROSECONDS.toNanos(1);
     private static final long MAX_DEADLINE_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Creates settings whose connections are used round-robin. */
+    public OpenLoopSettings(
+            final Arrivals arrivals,
+            final long deadlineNs,
+            final int connections,
+            final ResponseThread responseThread) {
+        this(arrivals, deadlineNs, connections, responseThread, false);
+    }
 
     /** Validates the arguments. */
     public OpenLoopSettings {

@@ -71,8 +71,13 @@ final class RequestWriter {
     /** Prepares the next request, after the transport has accepted the one with the given sequence number. */
     void onSent(final long sequence) {
         source.onSent(requestBytes);
+        select(sequence + 1);
+    }
+
+    /** Prepares the request with the given sequence number. */
+    void select(final long sequence) {
         if (sizes != null) {
-            setSizes(sizes.requestBytes(sequence + 1), sizes.responseBytes(sequence + 1));
+            setSizes(sizes.requestBytes(sequence), sizes.responseBytes(sequence));
         }
     }
 

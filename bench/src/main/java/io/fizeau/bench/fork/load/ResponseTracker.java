@@ -34,10 +34,12 @@ public final class ResponseTracker {
     private final long deadlineNs;
     private long[] receivedBits = new long[INITIAL_BITSET_WORDS];
 
+    private boolean isQueueInSendOrder; // written before the first phase
     private volatile boolean isOpen; // written by the thread that opens and closes phases
 
     // Written by the delivering thread during a phase, and by the opening thread between phases.
     private long responseCount;
+    private long firstMissing;
     long lateCount;
     long duplicateCount;
     long reorderedCount;
@@ -48,7 +50,7 @@ public final class ResponseTracker {
      *
      * @param sender the sender of the messages.
      * @param stride the tracker sees one of this many consecutive messages; 1 if it sees all.
-     * @param connectionCount the number of round-robin connections; reordering is detected per connection.
+     * @param connectionCount the number of connections; reordering is detected per connection.
      */
     public ResponseTracker(final PacedSender sender, final int stride, final int connectionCount) {
         this.sendTimestamps = sender.sendTimestamps;
@@ -80,6 +82,7 @@ public final class ResponseTracker {
         serviceTimes.reset();
         flightTimes.reset();
         standingQueue.reset();
+        firstMissing = 0;
         lateCount = 0;
         duplicateCount = 0;
         reorderedCount = 0;
@@ -108,6 +111,25 @@ public final class ResponseTracker {
      * @return false if the response is corrupt or a duplicate, and therefore has no latency.
      */
     public boolean onResponse(final long sequence, final long intendedNs, final long nowNs) {
+        return onResponse(
+                nextExpectedSequences.length == 1 ? 0 : (int) (sequence % nextExpectedSequences.length),
+                sequence,
+                intendedNs,
+                nowNs);
+    }
+
+    /** The same for connections that are not used round-robin. Their delivering threads may share a tracker with a stride of 1. */
+    synchronized boolean onSharedResponse(
+            final int connection, final long sequence, final long intendedNs, final long nowNs) {
+        return onResponse(connection, sequence, intendedNs, nowNs);
+    }
+
+    /** Lets a response count for the standing queue only after all earlier ones, so that one fast connection cannot hide another's backlog. */
+    void judgeQueueInSendOrder() {
+        isQueueInSendOrder = true;
+    }
+
+    private boolean onResponse(final int connection, final long sequence, final long intendedNs, final long nowNs) {
         if (sequence < 0 || sequence >= sendTimestamps.next()) {
             corruptCount++; // never sent
             return false;
@@ -124,7 +146,7 @@ public final class ResponseTracker {
             duplicateCount++;
             return false;
         }
-        checkOrder(sequence);
+        checkOrder(connection, sequence);
         record(intendedNs, nowNs);
         if (hasTimestamps) {
             recordServiceAndFlight(sendStartNs, sendEndNs, nowNs);
@@ -184,9 +206,24 @@ public final class ResponseTracker {
         } else {
             responseTimes.recordConcurrent(intendedNs, nowNs);
         }
-        standingQueue.record(intendedNs, nowNs);
+        if (isQueueInSendOrder) {
+            recordQueueInSendOrder(nowNs);
+        } else {
+            standingQueue.record(intendedNs, nowNs);
+        }
         if (responseNs > deadlineNs) {
             lateCount++;
+        }
+    }
+
+    /** A message that has left the ring is so late that the missing sample is right. */
+    private void recordQueueInSendOrder(final long nowNs) {
+        while (firstMissing >>> 6 < receivedBits.length
+                && (receivedBits[(int) (firstMissing >>> 6)] & 1L << firstMissing) != 0) {
+            final long intendedNs = sendTimestamps.intendedNs(firstMissing);
+            if (sendTimestamps.isValid(firstMissing++)) {
+                standingQueue.record(intendedNs, nowNs);
+            }
         }
     }
 
@@ -197,9 +234,7 @@ public final class ResponseTracker {
         flightTimes.record(sendEndNs == SendTimestampRing.PENDING ? 0 : nowNs - sendEndNs);
     }
 
-    private void checkOrder(final long sequence) {
-        final int connectionIndex =
-                nextExpectedSequences.length == 1 ? 0 : (int) (sequence % nextExpectedSequences.length);
+    private void checkOrder(final int connectionIndex, final long sequence) {
         if (sequence < nextExpectedSequences[connectionIndex]) {
             reorderedCount++;
         } else {

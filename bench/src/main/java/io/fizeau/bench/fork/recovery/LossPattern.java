@@ -5,9 +5,9 @@ import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.transports.link.impair.Impairment;
-import io.fizeau.transports.link.impair.LinkDirection;
-import io.fizeau.transports.link.impair.PathImpairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.util.Map;
+import java.util.Set;
 
 /** What a planted loss does to the packets of one direction. */
 public enum LossPattern {
@@ -22,6 +22,10 @@ public enum LossPattern {
 
     /** The value of the parameter {@code packets} that selects the pattern's default. */
     public static final String AUTO = "auto";
+
+    /** The impairments that neither lose nor reorder packets, nor change the time of a recovery. */
+    public static final Set<ImpairmentFeature> LINK_FEATURES =
+            Set.of(ImpairmentFeature.DELAY, ImpairmentFeature.DUPLICATION, ImpairmentFeature.RATE);
 
     private static final int MAX_PACKETS = 64;
     private static final int MIN_RATE_PER_SECOND = 10;
@@ -56,17 +60,9 @@ public enum LossPattern {
     public static void check(final Map<String, String> params) {
         final TrialImpairment link = TrialImpairment.of(params, Impairment.NONE);
         checkRate(params, link.roundTripNs());
-        final Impairment impairment = link.impairment();
-        for (final LinkDirection direction : LinkDirection.values()) {
-            final PathImpairment path = impairment.direction(direction);
-            if (path.loss().ratio() > 0
-                    || !path.drops().isEmpty()
-                    || !path.blackouts().isEmpty()
-                    || path.corruptPpm() + path.reorderPpm() > 0) {
-                throw TransportException.badRequest("a pattern plants its own losses, so --impair " + impairment.text()
-                        + " must not lose or reorder packets: keep only delay, jitter and rate");
-            }
-        }
+        ImpairmentFeature.unsupported(link.impairment(), LINK_FEATURES).ifPresent(text -> {
+            throw TransportException.badRequest("a pattern plants its own losses, so it " + text);
+        });
     }
 
     /** A burst or a reordering must be over before the transport can react, or it would hit a retransmission. */

@@ -48,6 +48,7 @@ class ExperimentFileTest {
     /** The examples that emulate a link. */
     private static final Set<String> LINK_EXAMPLES = Set.of(
             "commit-under-loss",
+            "changing-link",
             "competing-flow",
             "compression",
             "congestion-control",
@@ -64,6 +65,7 @@ class ExperimentFileTest {
             Map.entry("g1-or-zgc", "netty"),
             Map.entry("local-transports", "netty"),
             Map.entry("nginx", "netty"),
+            Map.entry("changing-link", "netty"),
             Map.entry("competing-flow", "netty"),
             Map.entry("loss-recovery", "netty"),
             Map.entry("io-uring-or-epoll", "netty"),

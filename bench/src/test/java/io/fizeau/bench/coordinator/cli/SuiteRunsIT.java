@@ -124,7 +124,7 @@ class SuiteRunsIT {
     private static boolean needsTun(Suite suite) {
         boolean isRejected = suite.unmetRequirement(Transports.installed().resolve("arq-selective"))
                         .isPresent()
-                || !suite.supportsLink(Links.named("udp-proxy"));
+                || !suite.supportsLink(Links.named("udp-proxy"), Map.of());
         return suite.linkUse().isRequired() && isRejected;
     }
 

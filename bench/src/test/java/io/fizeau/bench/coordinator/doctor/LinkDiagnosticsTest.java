@@ -8,8 +8,10 @@ import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkSpeed;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LinkDiagnosticsTest {
@@ -60,6 +62,11 @@ class LinkDiagnosticsTest {
 
     private static LinkKind kind(final String name, final Availability availability) {
         return new LinkKind() {
+            @Override
+            public Set<ImpairmentFeature> features() {
+                return Set.of();
+            }
+
             @Override
             public String name() {
                 return name;

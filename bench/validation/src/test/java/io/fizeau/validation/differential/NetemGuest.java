@@ -8,13 +8,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs {@code iperf3} over Linux's own netem and tbf, in Debian's {@code user-mode-linux}. The guest is a plain process without a
+ * Runs {@code iperf3} over Linux's own netem, tbf, CoDel and policer, in Debian's {@code user-mode-linux}. The guest is a plain process without a
  * network device to the host. It shares neither code nor kernel with Fizeau's emulator, and needs an idle CPU for about 50 Mbit/s.
  */
 final class NetemGuest {
+    /** The time by which the flows outlast a probe, whose connection may take some loaded RTTs. */
+    static final int PROBE_MARGIN_SECONDS = 4;
+
     private static final int BOOT_AND_EXIT_SECONDS = 90;
 
     /** A path has four namespaces: client, delay, bottleneck and server. A qdisc on the sender itself would throttle its socket. */
@@ -23,7 +27,7 @@ final class NetemGuest {
             export PATH=/usr/sbin:/usr/bin:/sbin:/bin TMPDIR=/run
             mount -t proc proc /proc && mount -t sysfs sysfs /sys && mount -t tmpfs tmpfs /run
             cd "$(dirname "$0")"
-            for module in drivers/net/veth net/ipv4/tcp_bbr net/sched/sch_netem net/sched/sch_tbf; do
+            for module in drivers/net/veth net/ipv4/tcp_bbr net/sched/{sch_netem,sch_tbf,sch_codel,sch_ingress,cls_matchall,act_police}; do
                 insmod "/usr/lib/uml/modules/$(uname -r)/kernel/$module.ko"
             done
             path() { # NAME DELAY RATE QUEUE_BYTES
@@ -42,13 +46,79 @@ final class NetemGuest {
                 done
                 ip -n $1-3 addr add 10.0.9.1/32 dev west
                 for device in east west; do tc -n $1-1 qdisc add dev $device root netem limit 100000 delay $2; done
-                tc -n $1-2 qdisc add dev east root tbf rate $3 burst 3100 limit $4
+                tc -n $1-2 qdisc add dev east root handle 1: tbf rate $3 burst 3100 limit $4
+            }
+            codel() { # PATH PACKETS
+                tc -n $1-2 qdisc add dev east parent 1:1 codel limit $2
+            }
+            police() { # PATH RATE BUCKET_BYTES
+                tc -n $1-2 qdisc del dev east root
+                tc -n $1-2 qdisc add dev west ingress
+                tc -n $1-2 filter add dev west ingress matchall action police rate $2 burst $3 mtu 2000 drop
+            }
+            steps() { # PATH QUEUE_BYTES RATE/SECONDS...; starting a process for each step would take too long here
+                mkfifo /run/$1
+                while :; do
+                    for step in "${@:3}"; do
+                        echo "qdisc change dev east root handle 1: tbf rate ${step%/*} burst 3100 limit $2"
+                        read -t ${step#*/} <>/run/$1
+                    done
+                done | tc -n $1-2 -batch - &
+                disown
+            }
+            probe() { # PATH WARM_UP_SECONDS PER_SECOND SECONDS
+                ip netns exec $1-3 ./probe &
+                sleep $((3 + $2))
+                ip netns exec $1-0 ./probe $3 $4 >$1.probe || kill $!
             }
             flow() { # PATH PORT CONGESTION_CONTROL SECONDS
                 ip netns exec $1-3 iperf3 -4 -s -1 -J -p $2 >$1-$2.json &
                 sleep 3
                 ip netns exec $1-0 iperf3 -c 10.0.9.1 -p $2 -C $3 -t $4 -i 0 >/dev/null || kill $!
                 wait
+            }
+            """;
+
+    /** An open loop of 32-byte echoes over TCP. Without arguments it is the server; the client prints each latency in milliseconds. */
+    private static final String PROBE = """
+            #define _GNU_SOURCE
+            #include <arpa/inet.h>
+            #include <netinet/tcp.h>
+            #include <poll.h>
+            #include <stdio.h>
+            #include <stdlib.h>
+            #include <time.h>
+            #include <unistd.h>
+            static double seconds(void) {
+                struct timespec now;
+                clock_gettime(CLOCK_MONOTONIC, &now);
+                return now.tv_sec + now.tv_nsec / 1e9;
+            }
+            int main(int count, char **arguments) {
+                struct sockaddr_in server = {AF_INET, htons(7), {inet_addr("10.0.9.1")}};
+                int on = 1, fd = socket(AF_INET, SOCK_STREAM, 0);
+                double message[4] = {0};
+                setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+                if (count == 1) {
+                    if (bind(fd, (void *) &server, sizeof server) || listen(fd, 1)) return 1;
+                    fd = accept(fd, 0, 0);
+                    while (recv(fd, message, 32, MSG_WAITALL) == 32) send(fd, message, 32, 0);
+                    return 0;
+                }
+                if (connect(fd, (void *) &server, sizeof server)) return 1;
+                int rate = atoi(arguments[1]), total = rate * atoi(arguments[2]);
+                double start = seconds();
+                for (int sent = 0, received = 0; received < total;) {
+                    double due = start + (double) sent / rate, wait = sent < total ? due - seconds() : 0.5;
+                    if (wait <= 0) {
+                        message[0] = due;
+                        sent += send(fd, message, 32, 0) == 32;
+                    } else if (ppoll(&(struct pollfd) {fd, POLLIN}, 1, &(struct timespec) {0, wait * 1e9}, 0) > 0) {
+                        if (recv(fd, message, 32, MSG_WAITALL) != 32) return 1;
+                        printf("%f\\n", 1e3 * (seconds() - message[0]));
+                        received++;
+                    }
+                }
             }
             """;
 
@@ -69,6 +139,44 @@ final class NetemGuest {
         for (int flow = 0; flow < congestionControls.length; flow++) {
             flows.append("flow %s %d %s %d &\n".formatted(name, port(flow), congestionControls[flow], seconds));
         }
+    }
+
+    /** Lets CoDel manage the queue of a path. */
+    void codel(String name, DrawnLink link) {
+        paths.append("codel %s %d\n".formatted(name, link.queueBytes() / 1514));
+    }
+
+    /** Replaces the queue of a path with a policer whose bucket has that size. */
+    void police(String name, DrawnLink link) {
+        paths.append("police %s %dkbit %d\n".formatted(name, link.kbit(), link.queueBytes()));
+    }
+
+    /** Changes the rate of a path towards the server, in steps such as {@code 900kbit/2} for two seconds. */
+    void steps(String name, DrawnLink link, List<String> steps) {
+        paths.append("steps %s %d %s\n".formatted(name, link.queueBytes(), String.join(" ", steps)));
+    }
+
+    /** Measures the latency on a path from the end of a warm-up, until shortly before its flows end. */
+    void probe(String name, int warmUpSeconds, int perSecond) throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("probe.c"), PROBE);
+        assertThat(new ProcessBuilder("gcc", "-O2", "-o", "probe", "probe.c")
+                        .directory(directory.toFile())
+                        .inheritIO()
+                        .start()
+                        .waitFor())
+                .isZero();
+        flows.append("probe %s %d %d %d &\n"
+                .formatted(name, warmUpSeconds, perSecond, seconds - warmUpSeconds - PROBE_MARGIN_SECONDS));
+    }
+
+    /** Returns a percentile of that latency in milliseconds. */
+    double latencyMs(String name, double percentile) throws IOException {
+        double[] sorted = Files.readAllLines(directory.resolve(name + ".probe")).stream()
+                .mapToDouble(Double::parseDouble)
+                .sorted()
+                .toArray();
+        assertThat(sorted).as(Files.readString(directory.resolve("guest.log"))).isNotEmpty();
+        return sorted[(int) (sorted.length * percentile / 100)];
     }
 
     /** Boots the guest, and blocks until all flows have ended. */

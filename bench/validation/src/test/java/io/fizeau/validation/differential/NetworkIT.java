@@ -222,7 +222,7 @@ class NetworkIT extends DifferentialCases {
         assertBetween(path.roundTrip().toNanos() / 1e6, 0.85 * pingMs, 1.15 * pingMs);
         for (LinkDirection direction : LinkDirection.values()) {
             assertBetween(
-                    path.impairment().direction(direction).rateBitsPerSecond() / 1e6,
+                    path.impairment().direction(direction).meanBitsPerSecond() / 1e6,
                     0.85 * link.mbit(),
                     1.15 * link.mbit());
         }

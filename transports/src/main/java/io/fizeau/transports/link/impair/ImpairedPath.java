@@ -4,11 +4,14 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.impair.PlantedLossProcess.PlantedAction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies an impairment to the packets of one direction. It reads no clock; all times are nanoseconds on the caller's
- * clock, with any origin. The stages are, in order: blackouts, planted loss, drop list, loss model, queue and rate limit, delay with
+ * clock, with any origin. The stages are, in order: blackouts, planted loss, drop list, loss model, bottleneck, delay with
  * jitter, reordering, and finally duplication and corruption.
  *
  * <p>Random decisions are a function of seed, direction and packet index. Time-based bursts use the time since the
@@ -19,13 +22,14 @@ import org.agrona.DirectBuffer;
  */
 public final class ImpairedPath {
     private static final int NO_SLOT = -1;
+    private static final double BIT_NS_PER_BYTE_SECOND = 8e9;
 
     private final PathImpairment impairment;
     private final PathLimits limits;
     private final LossProcess lossProcess;
     private final long[] dropIndices;
     private final BlackoutSchedule blackouts;
-    private final RateLimiter rateLimiter;
+    private final @Nullable BottleneckQueue bottleneck;
     private final PacketDelayQueue queue;
     private final long jitterStream;
     private final long reorderStream;
@@ -35,13 +39,19 @@ public final class ImpairedPath {
     private final DispositionCounts dispositions = new DispositionCounts();
     private final PlantedLossProcess plantedLoss = new PlantedLossProcess();
 
+    // By slot: the packet's index, and the planted actions that follow its departure from the bottleneck.
+    private final long[] indices;
+    private final boolean[] isHeldBack;
+    private final boolean[] releasesHeldBack;
+
+    private LongConsumer aqmDropListener = arrivalNs -> {};
     private int heldBackSlot = NO_SLOT;
     private int nextDropIndex;
     private long offeredCount;
     private long corruptedCount;
     private long admittedBytes;
-    private long lastTailDropNs;
-    private boolean hasTailDrop;
+    private long lastBottleneckDropNs;
+    private boolean hasBottleneckDrop;
     private long firstPacketNs;
     private long lastOfferNs;
     private long lastReleaseNs;
@@ -52,7 +62,13 @@ public final class ImpairedPath {
         lossProcess = LossProcess.of(impairment.loss(), seed);
         dropIndices = impairment.drops().stream().mapToLong(Long::longValue).toArray();
         blackouts = new BlackoutSchedule(impairment.blackouts());
-        rateLimiter = new RateLimiter(impairment.rateBitsPerSecond(), impairment.queueBytes());
+        bottleneck = impairment
+                .rateLimit()
+                .map(limit -> new BottleneckQueue(limit, limits.packets(), new Departures()))
+                .orElse(null);
+        indices = new long[limits.packets()];
+        isHeldBack = new boolean[limits.packets()];
+        releasesHeldBack = new boolean[limits.packets()];
         queue = new PacketDelayQueue(limits);
         jitterStream = RandomStreams.stream(seed, RandomStreams.JITTER);
         reorderStream = RandomStreams.stream(seed, RandomStreams.REORDER);
@@ -81,6 +97,7 @@ public final class ImpairedPath {
         } else if (nowNs - lastOfferNs > 0) {
             lastOfferNs = nowNs;
         }
+        advance(lastOfferNs);
         final long index = offeredCount;
         final PlantedAction action = isObserved ? plantedLoss.onPacket(lastOfferNs, length) : PlantedAction.PASS;
         PacketDisposition disposition = decide(index, length, action == PlantedAction.DROP);
@@ -89,11 +106,15 @@ public final class ImpairedPath {
             final int slot = queue.allocate(
                     length, lastOfferNs, RandomStreams.isSelected(impairment.duplicatePpm(), duplicateStream, index));
             queue.slab().putBytes(queue.offset(slot), buffer, offset, length);
-            if (action == PlantedAction.HOLD_BACK) {
-                heldBackSlot = slot;
-                disposition = PacketDisposition.HELD_BACK;
+            indices[slot] = index;
+            isHeldBack[slot] = action == PlantedAction.HOLD_BACK;
+            releasesHeldBack[slot] = false;
+            disposition = isHeldBack[slot] ? PacketDisposition.HELD_BACK : disposition;
+            admittedBytes += length + limits.framingBytes();
+            if (bottleneck == null) {
+                depart(slot, lastOfferNs);
             } else {
-                enqueue(slot, length, index);
+                bottleneck.add(lastOfferNs, slot, length + limits.framingBytes());
             }
         }
         if (action == PlantedAction.RELEASE) {
@@ -109,7 +130,16 @@ public final class ImpairedPath {
         plantedLoss.arm(loss);
     }
 
+    /** Releases the held-back packet behind all that have been offered. */
     private void releaseHeldBack() {
+        if (bottleneck == null || bottleneck.isEmpty()) {
+            enqueueHeldBack();
+        } else {
+            releasesHeldBack[bottleneck.tailSlot()] = true;
+        }
+    }
+
+    private void enqueueHeldBack() {
         if (heldBackSlot != NO_SLOT) {
             queue.enqueue(heldBackSlot, lastReleaseNs);
             heldBackSlot = NO_SLOT;
@@ -117,11 +147,16 @@ public final class ImpairedPath {
     }
 
     /**
-     * Returns the release time of the next packet, or {@link Long#MAX_VALUE} if the path is empty. Only {@link #offer}
+     * Returns a time before which no packet is due, or {@link Long#MAX_VALUE} if the path is empty. Only {@link #offer}
      * can make this time earlier.
      */
     public long nextReleaseNs() {
-        return queue.nextReleaseNs();
+        final long releaseNs = queue.nextReleaseNs();
+        if (bottleneck == null || bottleneck.isEmpty()) {
+            return releaseNs;
+        }
+        final long waitingNs = bottleneck.busyUntilNs() + impairment.delayNs() - impairment.jitterNs();
+        return releaseNs == PacketDelayQueue.NEVER || waitingNs - releaseNs < 0 ? waitingNs : releaseNs;
     }
 
     /**
@@ -130,7 +165,34 @@ public final class ImpairedPath {
      * @return the number of packets that the sink accepted, including duplicates.
      */
     public int poll(final long nowNs, final PacketSink sink) {
+        advance(nowNs);
         return queue.poll(nowNs, sink);
+    }
+
+    private void advance(final long nowNs) {
+        if (bottleneck != null) {
+            bottleneck.advance(nowNs);
+        }
+    }
+
+    /** Moves a changing rate to a time within its schedule, which may be negative. By default, the first packet meets time 0. */
+    public void seekRate(final long nowNs, final long offsetNs) {
+        impairment
+                .changingRate()
+                .ifPresent(rate -> Objects.requireNonNull(bottleneck).setSchedule(nowNs, rate, offsetNs));
+    }
+
+    /** Replaces a changing rate with its mean, until {@link #seekRate}. */
+    public void holdMeanRate(final long nowNs) {
+        impairment
+                .changingRate()
+                .ifPresent(rate -> Objects.requireNonNull(bottleneck)
+                        .setSchedule(nowNs, RateSchedule.constant(rate.meanBitsPerSecond()), 0));
+    }
+
+    /** Sets the listener that gets the arrival time of each queued packet that active queue management drops later. */
+    public void onAqmDrop(final LongConsumer listener) {
+        aqmDropListener = listener;
     }
 
     /**
@@ -146,8 +208,12 @@ public final class ImpairedPath {
 
     /** Returns the bytes of the packets that have passed the rate limit, including the framing. */
     public long sentBytes(final long nowNs) {
-        return admittedBytes
-                - (rateLimiter.isStarted && rateLimiter.busyUntilNs - nowNs > 0 ? rateLimiter.queuedBytes(nowNs) : 0);
+        return bottleneck == null ? admittedBytes : bottleneck.sentBytes(nowNs);
+    }
+
+    /** Returns the bytes that the rate limit could have passed since the first packet; 0 without a limit. */
+    public long capacityBytes(final long nowNs) {
+        return bottleneck == null ? 0 : Math.round(bottleneck.capacityBytes(nowNs));
     }
 
     /** Returns the bytes of the packets that were not lost on entry, including the framing. */
@@ -160,15 +226,16 @@ public final class ImpairedPath {
         return queue.releasedBytes();
     }
 
-    /** Returns the time in which the rate limit passes some bytes; 0 without a limit. */
+    /** Returns the shortest time in which the bottleneck serializes some bytes; 0 without a queue. */
     public long serialisationNs(final long bytes) {
-        final long bitsPerSecond = impairment.rateBitsPerSecond();
-        return bitsPerSecond == 0 ? 0 : (long) ((double) bytes * RateLimiter.BIT_NS_PER_BYTE_SECOND / bitsPerSecond);
+        return impairment.queueBytes() == 0
+                ? 0
+                : (long) (bytes * BIT_NS_PER_BYTE_SECOND / impairment.peakBitsPerSecond());
     }
 
-    /** Returns the time since the queue last dropped a packet, or {@link Long#MAX_VALUE} if it never has. */
-    public long timeSinceTailDropNs(final long nowNs) {
-        return hasTailDrop ? nowNs - lastTailDropNs : Long.MAX_VALUE;
+    /** Returns the time since the bottleneck last dropped a packet, or {@link Long#MAX_VALUE} if it never has. */
+    public long timeSinceBottleneckDropNs(final long nowNs) {
+        return hasBottleneckDrop ? nowNs - lastBottleneckDropNs : Long.MAX_VALUE;
     }
 
     /** Returns a newly allocated snapshot of the counters. */
@@ -176,7 +243,7 @@ public final class ImpairedPath {
         return queue.counts(offeredCount, dispositions, corruptedCount);
     }
 
-    /** Decides whether a packet is lost. After {@link PacketDisposition#QUEUED}, {@link #lastReleaseNs} is its release time. */
+    /** Decides whether a packet is lost on entry. */
     private PacketDisposition decide(final long index, final int length, final boolean isPlanted) {
         final long elapsedNs = lastOfferNs - firstPacketNs;
         // The loss process and the drop list see every packet, even one lost for another cause, so that their decisions
@@ -198,18 +265,33 @@ public final class ImpairedPath {
         if (!queue.hasCapacityFor(length)) {
             return PacketDisposition.OVERFLOW;
         }
-        final long departureNs = rateLimiter.departureNs(lastOfferNs, length + limits.framingBytes());
-        if (departureNs == RateLimiter.FULL) {
-            hasTailDrop = true;
-            lastTailDropNs = lastOfferNs;
-            return PacketDisposition.TAIL_DROP;
+        final PacketDisposition disposition = bottleneck == null
+                ? PacketDisposition.QUEUED
+                : bottleneck.admit(lastOfferNs, length + limits.framingBytes());
+        if (disposition.isDropped()) {
+            onBottleneckDrop(lastOfferNs);
         }
-        admittedBytes += length + limits.framingBytes();
-        final long releaseNs = departureNs + delayNs(index);
+        return disposition;
+    }
+
+    private void onBottleneckDrop(final long nowNs) {
+        hasBottleneckDrop = true;
+        lastBottleneckDropNs = nowNs;
+    }
+
+    private void depart(final int slot, final long departureNs) {
+        final long releaseNs = departureNs + delayNs(indices[slot]);
         if (releaseNs - lastReleaseNs > 0) {
             lastReleaseNs = releaseNs;
         }
-        return PacketDisposition.QUEUED;
+        if (isHeldBack[slot]) {
+            heldBackSlot = slot;
+        } else {
+            enqueue(slot, queue.length(slot), indices[slot]);
+        }
+        if (releasesHeldBack[slot]) {
+            enqueueHeldBack();
+        }
     }
 
     private boolean isInDropList(final long index) {
@@ -246,49 +328,21 @@ public final class ImpairedPath {
         corruptedCount++;
     }
 
-    /**
-     * A rate limiter with a bounded queue in virtual time. Rounding errors do not accumulate while the queue is
-     * non-empty.
-     */
-    private static final class RateLimiter {
-        /** Indicates a full queue. */
-        static final long FULL = Long.MIN_VALUE;
-
-        static final long BIT_NS_PER_BYTE_SECOND = 8_000_000_000L;
-
-        private final long bitsPerSecond;
-        private final long queueBytes;
-        private boolean isStarted;
-        private long busyUntilNs;
-        private long remainder;
-
-        RateLimiter(final long bitsPerSecond, final long queueBytes) {
-            this.bitsPerSecond = bitsPerSecond;
-            this.queueBytes = queueBytes;
+    private final class Departures implements BottleneckQueue.Listener {
+        @Override
+        public void onDeparture(final int slot, final long departureNs) {
+            depart(slot, departureNs);
         }
 
-        /** Returns when the last bit of a packet that arrives now is serialized, or {@link #FULL}. */
-        long departureNs(final long nowNs, final int bytes) {
-            if (bitsPerSecond == 0) {
-                return nowNs;
+        @Override
+        public void onDrop(final int slot, final long arrivalNs, final long nowNs) {
+            queue.free(slot);
+            dispositions.add(PacketDisposition.AQM_DROP);
+            onBottleneckDrop(nowNs);
+            aqmDropListener.accept(arrivalNs);
+            if (releasesHeldBack[slot]) {
+                enqueueHeldBack();
             }
-            if (!isStarted || busyUntilNs - nowNs <= 0) {
-                isStarted = true;
-                busyUntilNs = nowNs;
-                remainder = 0;
-            }
-            if (queuedBytes(nowNs) + bytes > queueBytes) {
-                return FULL;
-            }
-            final long scaledBits = bytes * BIT_NS_PER_BYTE_SECOND + remainder;
-            busyUntilNs += scaledBits / bitsPerSecond;
-            remainder = scaledBits % bitsPerSecond;
-            return busyUntilNs;
-        }
-
-        /** Returns the queued bytes. The wait is bounded by the queue size, so the product stays below 2^63. */
-        private long queuedBytes(final long nowNs) {
-            return ((busyUntilNs - nowNs) * bitsPerSecond + BIT_NS_PER_BYTE_SECOND - 1) / BIT_NS_PER_BYTE_SECOND;
         }
     }
 

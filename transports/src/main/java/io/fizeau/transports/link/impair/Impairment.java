@@ -5,6 +5,7 @@ import io.fizeau.core.random.SplitMix64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,12 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code duplicate=0.1%}</td><td>fraction of duplicated packets</td></tr>
  * <tr><td>{@code corrupt=0.01%}</td><td>fraction of packets with one flipped bit</td></tr>
  * <tr><td>{@code rate=50mbit}</td><td>rate limit in bits per second</td></tr>
- * <tr><td>{@code queue=64k}</td><td>with rate: the size of the drop-tail queue in bytes</td></tr>
+ * <tr><td>{@code rate=10mbit/2s;1mbit/2s}</td><td>steps of the rate, which repeat</td></tr>
+ * <tr><td>{@code rate=@lte.trace}</td><td>a capacity trace, which repeats; see {@link CapacityTraces}</td></tr>
+ * <tr><td>{@code queue=64k}</td><td>with rate: the size of the queue in bytes</td></tr>
+ * <tr><td>{@code aqm=codel}</td><td>with rate: CoDel manages the queue, which is otherwise drop-tail</td></tr>
+ * <tr><td>{@code target=5ms}, {@code interval=100ms}</td><td>with aqm: the parameters of CoDel</td></tr>
+ * <tr><td>{@code police=100k}</td><td>with rate: a token bucket of this size replaces the queue</td></tr>
  * <tr><td>{@code pairs=0-1/1ms;0-2/5ms}</td><td>one-way delays between pairs of cluster nodes</td></tr>
  * <tr><td>{@code seed=42}</td><td>random seed</td></tr>
  * </table>
@@ -65,7 +71,7 @@ public record Impairment(
     }
 
     /**
-     * Parses the text form.
+     * Parses the text form. Blocks while it reads a trace for the first time.
      *
      * @throws TransportException with {@code RecoveryAction.ABORT} if the text is invalid. The one-line message states
      *     the parameter, its value, the limit and the known parameters.
@@ -109,6 +115,13 @@ public record Impairment(
     /** Returns whether packets are unaffected, regardless of the seed. */
     public boolean isNone() {
         return toServer.isNone() && toClient.isNone() && pairs.isEmpty();
+    }
+
+    /** Returns the changing rates of both directions: none, one or two. */
+    public List<RateSchedule> changingRates() {
+        return Stream.of(toServer, toClient)
+                .flatMap(path -> path.changingRate().stream())
+                .toList();
     }
 
     /** Returns the settings of one direction. */

@@ -12,6 +12,7 @@ final class ImpairmentFormatter {
     static final String NONE = "none";
     static final String SEED = "seed";
     static final String PAIRS = "pairs";
+    static final String CODEL = "codel";
 
     private ImpairmentFormatter() {}
 
@@ -46,7 +47,8 @@ final class ImpairmentFormatter {
         return String.join(":", parts);
     }
 
-    private static Map<String, String> parameters(final PathImpairment pathImpairment) {
+    /** Returns the values of the parameters that a direction sets, by name. */
+    static Map<String, String> parameters(final PathImpairment pathImpairment) {
         final Map<String, String> parameters = new LinkedHashMap<>();
         putLoss(parameters, pathImpairment.loss());
         if (!pathImpairment.drops().isEmpty()) {
@@ -71,13 +73,25 @@ final class ImpairmentFormatter {
         }
         putPercent(parameters, "duplicate", pathImpairment.duplicatePpm());
         putPercent(parameters, "corrupt", pathImpairment.corruptPpm());
-        if (pathImpairment.rateBitsPerSecond() > 0) {
-            parameters.put("rate", Quantity.BIT_RATE.format(pathImpairment.rateBitsPerSecond()));
-        }
-        if (pathImpairment.queueBytes() > 0) {
-            parameters.put("queue", Quantity.BYTE_SIZE.format(pathImpairment.queueBytes()));
-        }
+        pathImpairment.rateLimit().ifPresent(limit -> putRateLimit(parameters, limit));
         return parameters;
+    }
+
+    private static void putRateLimit(final Map<String, String> parameters, final RateLimit limit) {
+        parameters.put("rate", limit.rate().text());
+        if (limit.queueBytes() > 0) {
+            parameters.put("queue", Quantity.BYTE_SIZE.format(limit.queueBytes()));
+        }
+        limit.codel().ifPresent(codel -> {
+            parameters.put("aqm", CODEL);
+            if (!codel.equals(PathImpairmentParser.DEFAULT_CODEL)) {
+                putTime(parameters, "target", codel.targetNs());
+                putTime(parameters, "interval", codel.intervalNs());
+            }
+        });
+        if (limit.isPolicer()) {
+            parameters.put("police", Quantity.BYTE_SIZE.format(limit.policerBytes()));
+        }
     }
 
     private static void putLoss(final Map<String, String> parameters, final LossModel loss) {

@@ -22,7 +22,11 @@ record ImpairmentParameter(String name, String value) {
             "duplicate",
             "corrupt",
             "rate",
-            "queue");
+            "queue",
+            "aqm",
+            "target",
+            "interval",
+            "police");
 
     /** The suffix of every parse error. */
     static final String KNOWN_PARAMETERS_HINT = "; the parameters are " + String.join(", ", PARAMETER_NAMES)

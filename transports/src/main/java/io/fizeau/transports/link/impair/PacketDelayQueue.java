@@ -77,6 +77,15 @@ final class PacketDelayQueue {
         return slot;
     }
 
+    /** Returns a slot that was neither enqueued nor held back. */
+    void free(final int slot) {
+        freeSlots[freeCount++] = slot;
+    }
+
+    int length(final int slot) {
+        return lengths[slot];
+    }
+
     UnsafeBuffer slab() {
         return slab;
     }
@@ -190,7 +199,9 @@ final class PacketDelayQueue {
                 dispositions.get(PacketDisposition.LOST),
                 dispositions.get(PacketDisposition.DROP_LIST) + dispositions.get(PacketDisposition.PLANTED),
                 dispositions.get(PacketDisposition.BLACKOUT),
-                dispositions.get(PacketDisposition.TAIL_DROP),
+                dispositions.get(PacketDisposition.TAIL_DROP)
+                        + dispositions.get(PacketDisposition.AQM_DROP)
+                        + dispositions.get(PacketDisposition.POLICED),
                 dispositions.get(PacketDisposition.OVERFLOW),
                 duplicatedCount,
                 corruptedCount,

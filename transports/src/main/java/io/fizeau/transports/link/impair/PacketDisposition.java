@@ -14,8 +14,12 @@ public enum PacketDisposition {
     DROP_LIST,
     /** Lost in a blackout. */
     BLACKOUT,
-    /** Dropped because the queue of the rate limiter is full. */
+    /** Dropped because the queue of the bottleneck is full. */
     TAIL_DROP,
+    /** Dropped by active queue management, after it was {@link #QUEUED}. */
+    AQM_DROP,
+    /** Dropped because the token bucket of the policer is empty. */
+    POLICED,
     /** Dropped by the emulator itself, not by the impairment: there is no free slot, or the packet is too large. */
     OVERFLOW;
 

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param lostByLoss packets lost by the loss model.
  * @param lostByDropList packets lost by the drop list, and planted losses.
  * @param lostByBlackout packets lost in blackouts.
- * @param lostByQueue packets tail-dropped by the queue of the rate limiter.
+ * @param lostByQueue packets dropped at the bottleneck: by its full queue, its active queue management or its policer.
  * @param lostByOverflow packets dropped by the emulator itself for lack of capacity, not by the impairment.
  * @param duplicated duplicates released.
  * @param corrupted packets with a flipped bit.

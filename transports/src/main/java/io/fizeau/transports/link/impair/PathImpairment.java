@@ -1,6 +1,7 @@
 package io.fizeau.transports.link.impair;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The impairment settings of one direction. Immutable. {@link Impairment#parse} validates them.
@@ -16,8 +17,7 @@ import java.util.List;
  * @param reorderHoldNs the maximum extra delay of a reordered packet.
  * @param duplicatePpm the fraction of duplicated packets in parts per million.
  * @param corruptPpm the fraction of packets with one flipped bit in parts per million.
- * @param rateBitsPerSecond the rate limit, or 0 for none.
- * @param queueBytes the queue size of the rate limit, including the packet being serialized; 0 without a rate limit.
+ * @param rateLimit the bottleneck; empty for none.
  */
 public record PathImpairment(
         LossModel loss,
@@ -30,11 +30,10 @@ public record PathImpairment(
         long reorderHoldNs,
         int duplicatePpm,
         int corruptPpm,
-        long rateBitsPerSecond,
-        long queueBytes) {
+        Optional<RateLimit> rateLimit) {
     /** No impairment. */
     public static final PathImpairment NONE =
-            new PathImpairment(new LossModel.NoLoss(), List.of(), List.of(), 0, 0, 0, 0, 0, 0, 0, 0, 0);
+            new PathImpairment(new LossModel.NoLoss(), List.of(), List.of(), 0, 0, 0, 0, 0, 0, 0, Optional.empty());
 
     /** Copies the lists. */
     public PathImpairment {
@@ -46,7 +45,40 @@ public record PathImpairment(
     public static PathImpairment of(
             final long delayNs, final int lossPpm, final long rateBitsPerSecond, final long queueBytes) {
         final LossModel loss = lossPpm == 0 ? new LossModel.NoLoss() : new LossModel.BernoulliLoss(lossPpm);
-        return new PathImpairment(loss, List.of(), List.of(), delayNs, 0, 0, 0, 0, 0, 0, rateBitsPerSecond, queueBytes);
+        return new PathImpairment(
+                loss,
+                List.of(),
+                List.of(),
+                delayNs,
+                0,
+                0,
+                0,
+                0,
+                0,
+                0,
+                rateBitsPerSecond == 0
+                        ? Optional.empty()
+                        : Optional.of(RateLimit.dropTail(rateBitsPerSecond, queueBytes)));
+    }
+
+    /** Returns the mean rate of the bottleneck, or 0 if there is none. */
+    public long meanBitsPerSecond() {
+        return rateLimit.isEmpty() ? 0 : rateLimit.get().rate().meanBitsPerSecond();
+    }
+
+    /** Returns its {@link RateSchedule#peakBitsPerSecond}, or 0. */
+    public long peakBitsPerSecond() {
+        return rateLimit.isEmpty() ? 0 : rateLimit.get().rate().peakBitsPerSecond();
+    }
+
+    /** Returns its {@link RateLimit#queueBytes}, or 0. */
+    public long queueBytes() {
+        return rateLimit.isEmpty() ? 0 : rateLimit.get().queueBytes();
+    }
+
+    /** Returns its rate, unless that is constant. */
+    public Optional<RateSchedule> changingRate() {
+        return rateLimit.map(RateLimit::rate).filter(rate -> !rate.isConstant());
     }
 
     /** Returns whether packets are unaffected. */
@@ -85,7 +117,6 @@ public record PathImpairment(
                 reorderHoldNs,
                 duplicatePpm,
                 corruptPpm,
-                rateBitsPerSecond,
-                queueBytes);
+                rateLimit);
     }
 }

@@ -6,12 +6,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the parameters of one direction, and defines their limits and defaults. */
 final class PathImpairmentParser {
+    /** The values of RFC 8289, section 4. */
+    static final RateLimit.CodelSettings DEFAULT_CODEL = new RateLimit.CodelSettings(5_000_000, 100_000_000);
+
+    private static final long MIN_CODEL_NS = 100_000;
+    private static final long MIN_STEP_NS = 1_000_000;
     private static final int MAX_REORDER_PPM = 500_000;
     private static final long MAX_REORDER_DISTANCE = 64;
     private static final int DEFAULT_REORDER_DISTANCE = 1;
@@ -46,16 +52,16 @@ final class PathImpairmentParser {
         requireDependency("distance", "reorder");
         requireDependency("hold", "reorder");
         requireDependency("queue", "rate");
+        requireDependency("aqm", "rate");
+        requireDependency("target", "aqm");
+        requireDependency("interval", "aqm");
+        requireDependency("police", "rate");
         final long delayNs = parseOrDefault("delay", 0, parameter -> parameter.timeNs(0, MAX_TIME_NS));
         final int reorderPpm = (int) parseOrDefault("reorder", 0, parameter -> parameter.ppm(MAX_REORDER_PPM));
         final long reorderDistance = parseOrDefault(
                 "distance", DEFAULT_REORDER_DISTANCE, parameter -> parameter.integer(1, MAX_REORDER_DISTANCE));
         final long holdNs =
                 parseOrDefault("hold", DEFAULT_HOLD_NS, parameter -> parameter.timeNs(MIN_HOLD_NS, MAX_TIME_NS));
-        final long rateBitsPerSecond = parseOrDefault(
-                "rate", 0, parameter -> parameter.bitsPerSecond(MIN_BITS_PER_SECOND, MAX_BITS_PER_SECOND));
-        final long queueBytes = parseOrDefault(
-                "queue", DEFAULT_QUEUE_BYTES, parameter -> parameter.bytes(MIN_QUEUE_BYTES, MAX_QUEUE_BYTES));
         return new PathImpairment(
                 loss(),
                 drops(),
@@ -67,8 +73,61 @@ final class PathImpairmentParser {
                 reorderPpm == 0 ? 0 : holdNs,
                 (int) parseOrDefault("duplicate", 0, parameter -> parameter.ppm(LossModel.MILLION)),
                 (int) parseOrDefault("corrupt", 0, parameter -> parameter.ppm(LossModel.MILLION)),
-                rateBitsPerSecond,
-                rateBitsPerSecond == 0 ? 0 : queueBytes);
+                Optional.ofNullable(parameters.get("rate")).map(this::rateLimit));
+    }
+
+    private RateLimit rateLimit(final ImpairmentParameter rate) {
+        final ImpairmentParameter police = parameters.get("police");
+        if (police == null) {
+            return new RateLimit(
+                    schedule(rate),
+                    parseOrDefault(
+                            "queue", DEFAULT_QUEUE_BYTES, queue -> queue.bytes(MIN_QUEUE_BYTES, MAX_QUEUE_BYTES)),
+                    Optional.ofNullable(parameters.get("aqm")).map(this::codel),
+                    0);
+        }
+        for (final String name : List.of("queue", "aqm")) {
+            if (parameters.containsKey(name)) {
+                throw police.invalid("conflicts with " + parameters.get(name) + ": a policer has no queue");
+            }
+        }
+        return new RateLimit(schedule(rate), 0, Optional.empty(), police.bytes(MIN_QUEUE_BYTES, MAX_QUEUE_BYTES));
+    }
+
+    private RateLimit.CodelSettings codel(final ImpairmentParameter aqm) {
+        if (!aqm.value().equals(ImpairmentFormatter.CODEL)) {
+            throw aqm.invalid("must be " + ImpairmentFormatter.CODEL + "; omit it for a drop-tail queue");
+        }
+        return new RateLimit.CodelSettings(
+                parseOrDefault("target", DEFAULT_CODEL.targetNs(), target -> target.timeNs(MIN_CODEL_NS, MAX_TIME_NS)),
+                parseOrDefault(
+                        "interval",
+                        DEFAULT_CODEL.intervalNs(),
+                        interval -> interval.timeNs(MIN_CODEL_NS, MAX_TIME_NS)));
+    }
+
+    private static RateSchedule schedule(final ImpairmentParameter rate) {
+        if (rate.value().startsWith(CapacityTraces.MARK)) {
+            return CapacityTraces.read(rate.value().substring(CapacityTraces.MARK.length()));
+        }
+        if (!rate.value().contains("/") && !rate.value().contains(";")) {
+            return RateSchedule.constant(rate.bitsPerSecond(MIN_BITS_PER_SECOND, MAX_BITS_PER_SECOND));
+        }
+        final List<RateSchedule.Step> steps = new ArrayList<>();
+        for (final String item : items(rate)) {
+            final String[] parts = item.split("/", -1);
+            if (parts.length != 2 || !new ImpairmentParameter(rate.name(), parts[1]).isTime()) {
+                throw rate.invalid(
+                        "must be a rate such as 50mbit, steps of a rate and a duration such as 10mbit/2s;1mbit/2s, or @FILE");
+            }
+            steps.add(new RateSchedule.Step(
+                    new ImpairmentParameter(rate.name(), parts[0]).bitsPerSecond(0, MAX_BITS_PER_SECOND),
+                    new ImpairmentParameter(rate.name(), parts[1]).timeNs(MIN_STEP_NS, MAX_BLACKOUT_NS)));
+        }
+        if (steps.stream().allMatch(step -> step.bitsPerSecond() < MIN_BITS_PER_SECOND)) {
+            throw rate.invalid("needs a step of at least " + Quantity.BIT_RATE.format(MIN_BITS_PER_SECOND));
+        }
+        return RateSchedule.ofSteps(steps);
     }
 
     private static long jitterNs(final ImpairmentParameter jitter, final long delayNs) {

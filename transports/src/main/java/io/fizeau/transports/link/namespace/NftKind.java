@@ -8,17 +8,18 @@ import io.fizeau.transports.link.Blackout;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkReport;
-import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PathCounts;
 import io.fizeau.transports.link.impair.PathImpairment;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -65,26 +66,8 @@ public final class NftKind implements LinkKind {
     }
 
     @Override
-    public Optional<String> unsupportedReason(final Impairment impairment, final String transportSpec) {
-        return Links.unsupportedReason(name(), transportSpec).or(() -> unsupportedImpairmentReason(impairment));
-    }
-
-    static Optional<String> unsupportedImpairmentReason(final Impairment impairment) {
-        for (final LinkDirection direction : LinkDirection.values()) {
-            final PathImpairment pathImpairment = impairment.direction(direction);
-            final boolean isUnsupported = pathImpairment.delayNs() + pathImpairment.jitterNs() > 0
-                    || pathImpairment.reorderPpm() + pathImpairment.duplicatePpm() + pathImpairment.corruptPpm() > 0
-                    || !pathImpairment.blackouts().isEmpty();
-            if (isUnsupported) {
-                return Optional.of(
-                        "link=nft supports only loss, drops and rate, not " + impairment.text() + ": use link=tun");
-            }
-            if (!pathImpairment.loss().isIndexBased()) {
-                return Optional.of("link=nft does not support time-based loss bursts: specify burst as a packet count,"
-                        + " or use link=tun");
-            }
-        }
-        return Optional.empty();
+    public Set<ImpairmentFeature> features() {
+        return EnumSet.of(ImpairmentFeature.LOSS, ImpairmentFeature.RATE);
     }
 
     @Override
@@ -126,22 +109,22 @@ public final class NftKind implements LinkKind {
 
         @Override
         public synchronized void apply(final Impairment newImpairment) {
-            NftKind.unsupportedImpairmentReason(newImpairment).ifPresent(reason -> {
+            new NftKind().unsupportedReason(newImpairment).ifPresent(reason -> {
                 throw TransportException.badRequest(reason);
             });
             Loopback.emulateEthernet(!newImpairment.withoutLoss().equals(newImpairment));
             TrafficClasses.clear();
-            if (newImpairment.toServer().rateBitsPerSecond()
-                            + newImpairment.toClient().rateBitsPerSecond()
+            if (newImpairment.toServer().meanBitsPerSecond()
+                            + newImpairment.toClient().meanBitsPerSecond()
                     > 0) {
                 TrafficClasses.addRoot();
                 for (final LinkDirection direction : LinkDirection.values()) {
                     final PathImpairment pathImpairment = newImpairment.direction(direction);
-                    if (pathImpairment.rateBitsPerSecond() > 0) {
+                    if (pathImpairment.meanBitsPerSecond() > 0) {
                         TrafficClasses.add(
                                 direction,
                                 TbfQdisc.qdiscArguments(
-                                        pathImpairment.rateBitsPerSecond(), pathImpairment.queueBytes()));
+                                        pathImpairment.meanBitsPerSecond(), pathImpairment.queueBytes()));
                     }
                 }
             }
@@ -180,7 +163,7 @@ public final class NftKind implements LinkKind {
             final long lostCount = NftRules.counter(json, "lost", direction);
             final long blackoutDrops = NftRules.counter(json, "dark", direction);
             final long queueDrops =
-                    impairment.direction(direction).rateBitsPerSecond() == 0 ? 0 : TrafficClasses.drops(direction);
+                    impairment.direction(direction).meanBitsPerSecond() == 0 ? 0 : TrafficClasses.drops(direction);
             return new PathCounts(
                     arrivedCount + queueDrops,
                     arrivedCount - lostCount - blackoutDrops,

@@ -56,6 +56,8 @@ final class Pcapng {
             case DROP_LIST -> "dropped: drop list";
             case BLACKOUT -> "dropped: blackout";
             case TAIL_DROP -> "dropped: queue full";
+            case AQM_DROP -> "dropped: CoDel";
+            case POLICED -> "dropped: policer";
             case OVERFLOW -> "dropped: emulator overloaded";
         };
     }

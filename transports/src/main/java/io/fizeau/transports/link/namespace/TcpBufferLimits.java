@@ -34,7 +34,7 @@ final class TcpBufferLimits {
         final double rttSeconds =
                 (impairment.toServer().delayNs() + impairment.toClient().delayNs()) / NS_PER_SECOND;
         final double windowBytes = Stream.of(impairment.toServer(), impairment.toClient())
-                .mapToDouble(path -> rttSeconds * path.rateBitsPerSecond() / Byte.SIZE + path.queueBytes())
+                .mapToDouble(path -> rttSeconds * path.peakBitsPerSecond() / Byte.SIZE + path.queueBytes())
                 .max()
                 .orElseThrow();
         final long neededBytes = (long) Math.min(MAX_BYTES, WINDOWS_PER_BUFFER * windowBytes);

@@ -14,11 +14,11 @@ import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkPacket;
 import io.fizeau.transports.link.LinkReport;
 import io.fizeau.transports.link.LinkWarmUp;
-import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.NodePath;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.ImpairedPath;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PathCounts;
 import io.fizeau.transports.link.impair.PlantedLoss;
@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -97,13 +98,13 @@ public final class TunKind implements LinkKind {
     }
 
     @Override
-    public boolean hasUserSpaceRelay() {
-        return true;
+    public Set<ImpairmentFeature> features() {
+        return EnumSet.allOf(ImpairmentFeature.class);
     }
 
     @Override
-    public Optional<String> unsupportedReason(final Impairment impairment, final String transportSpec) {
-        return Links.unsupportedReason(name(), transportSpec);
+    public boolean hasUserSpaceRelay() {
+        return true;
     }
 
     @Override
@@ -267,6 +268,16 @@ public final class TunKind implements LinkKind {
             return IntStream.range(0, receiverCount)
                     .mapToObj(FanOutSwitch::serverAlias)
                     .toList();
+        }
+
+        @Override
+        public void holdMeanRates() {
+            relay.holdMeanRates();
+        }
+
+        @Override
+        public void seekRates(final long offsetNs) {
+            relay.seekRates(offsetNs);
         }
 
         @Override

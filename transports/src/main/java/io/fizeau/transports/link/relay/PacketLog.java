@@ -45,6 +45,17 @@ public final class PacketLog {
         packet.getBytes(0, snapshots, slot * SNAP_BYTES, Math.min(length, SNAP_BYTES));
     }
 
+    /** Records that active queue management has dropped a queued packet, if the log still has it. */
+    void markAqmDrop(final LinkDirection direction, final long timeNs) {
+        for (long index = count - 1; index >= overwrittenCount() && timesNs[slot(index)] - timeNs >= 0; index--) {
+            final int slot = slot(index);
+            if (timesNs[slot] == timeNs && directions[slot] == direction && !dispositions[slot].isDropped()) {
+                dispositions[slot] = PacketDisposition.AQM_DROP;
+                return;
+            }
+        }
+    }
+
     /** Forgets all packets. */
     public void clear() {
         count = 0;

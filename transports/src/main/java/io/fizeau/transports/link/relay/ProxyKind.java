@@ -14,9 +14,9 @@ import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkPacket;
 import io.fizeau.transports.link.LinkReport;
 import io.fizeau.transports.link.LinkWarmUp;
-import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.TcpRoute;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import io.fizeau.transports.link.impair.LinkDirection;
 import io.fizeau.transports.link.impair.PlantedLoss;
 import io.fizeau.transports.link.namespace.ProcNet;
@@ -25,10 +25,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The {@code udp-proxy} link: an in-process proxy that supports all impairments for unicast Aeron, and for UDP
@@ -56,13 +58,20 @@ public final class ProxyKind implements LinkKind {
     }
 
     @Override
+    public Set<ImpairmentFeature> features() {
+        return EnumSet.allOf(ImpairmentFeature.class);
+    }
+
+    @Override
     public boolean hasUserSpaceRelay() {
         return true;
     }
 
     @Override
     public Optional<String> unsupportedReason(final Impairment impairment, final String transportSpec) {
-        return Links.unsupportedReason(name(), transportSpec).or(() -> unsupportedTransportReason(transportSpec));
+        return LinkKind.super
+                .unsupportedReason(impairment, transportSpec)
+                .or(() -> unsupportedTransportReason(transportSpec));
     }
 
     private static Optional<String> unsupportedTransportReason(final String transportSpec) {
@@ -154,6 +163,16 @@ public final class ProxyKind implements LinkKind {
             final Map<String, String> details = new HashMap<>(dropRemedy);
             details.put("unreachable", Long.toString(forwarder.unreachableCount()));
             return details;
+        }
+
+        @Override
+        public void holdMeanRates() {
+            relay.holdMeanRates();
+        }
+
+        @Override
+        public void seekRates(final long offsetNs) {
+            relay.seekRates(offsetNs);
         }
 
         @Override

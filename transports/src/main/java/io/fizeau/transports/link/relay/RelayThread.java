@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.ObjLongConsumer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
@@ -97,6 +98,9 @@ public final class RelayThread implements AutoCloseable {
         busyNs = 0;
         transfers = meterOf(newPaths);
         forwarder.log().clear();
+        for (final LinkDirection direction : LinkDirection.values()) {
+            newPaths.path(direction).onAqmDrop(arrivalNs -> forwarder.log().markAqmDrop(direction, arrivalNs));
+        }
     }
 
     private static TransferMeter meterOf(final LinkPaths paths) {
@@ -121,10 +125,36 @@ public final class RelayThread implements AutoCloseable {
         final Map<String, String> all = new HashMap<>(details);
         all.putAll(transfers.counters());
         all.put("relayBusyNs", Long.toString(busyNs));
-        all.put("toServer.bytes", Long.toString(paths.toServer().sentBytes(System.nanoTime())));
-        all.put("toClient.bytes", Long.toString(paths.toClient().sentBytes(System.nanoTime())));
-        all.put("toServer.sinceTailDropNs", Long.toString(paths.toServer().timeSinceTailDropNs(System.nanoTime())));
+        final long nowNs = System.nanoTime();
+        all.put("toServer.bytes", Long.toString(paths.toServer().sentBytes(nowNs)));
+        all.put("toClient.bytes", Long.toString(paths.toClient().sentBytes(nowNs)));
+        if (paths.impairment().toServer().changingRate().isPresent()) {
+            all.put("toServer.capacityBytes", Long.toString(paths.toServer().capacityBytes(nowNs)));
+        }
+        if (paths.impairment().toClient().changingRate().isPresent()) {
+            all.put("toClient.capacityBytes", Long.toString(paths.toClient().capacityBytes(nowNs)));
+        }
+        all.put("toServer.sinceDropNs", Long.toString(paths.toServer().timeSinceBottleneckDropNs(nowNs)));
         return all;
+    }
+
+    /** Implements {@link io.fizeau.transports.link.Link#holdMeanRates}. */
+    public void holdMeanRates() {
+        forBothDirections(ImpairedPath::holdMeanRate);
+    }
+
+    /** Implements {@link io.fizeau.transports.link.Link#seekRates}. */
+    public void seekRates(final long offsetNs) {
+        forBothDirections((path, nowNs) -> path.seekRate(nowNs, offsetNs));
+    }
+
+    private void forBothDirections(final ObjLongConsumer<ImpairedPath> action) {
+        call(() -> {
+            final long nowNs = System.nanoTime();
+            action.accept(paths.toServer(), nowNs);
+            action.accept(paths.toClient(), nowNs);
+            return nowNs;
+        });
     }
 
     /** Drops all packets in both directions for the given duration, and returns the start and end times. */

@@ -7,9 +7,11 @@ import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.LossModel;
 import io.fizeau.transports.link.impair.PathImpairment;
 import io.fizeau.transports.link.impair.PathLimits;
+import io.fizeau.transports.link.impair.RateLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Generates a random {@link SimulationSchedule}. Each fault type is absent from most schedules, and all combinations occur. */
 final class ScheduleGenerator {
@@ -108,15 +110,16 @@ final class ScheduleGenerator {
                 reorders ? random.nextDurationNs(10 * US, 20 * MS) : 0,
                 random.isOneIn(4) ? random.nextIntBetween(1_000, 300_000) : 0,
                 random.isOneIn(4) ? random.nextIntBetween(1_000, isShortIdle ? LOW_LOSS_PPM : 100_000) : 0,
-                isSlow ? random.nextDurationNs(500_000, 1_000_000_000) : 0,
                 isSlow
-                        ? (long) random.nextIntBetween(3, 40)
-                                * (Math.max(datagram, MAX_CONTROL_BYTES) / 2 + FRAMING_BYTES)
-                        : 0);
+                        ? Optional.of(RateLimit.dropTail(
+                                random.nextDurationNs(500_000, 1_000_000_000),
+                                (long) random.nextIntBetween(3, 40)
+                                        * (Math.max(datagram, MAX_CONTROL_BYTES) / 2 + FRAMING_BYTES)))
+                        : Optional.empty());
     }
 
     private PathImpairment cleanPath(final long delayNs) {
-        return new PathImpairment(new LossModel.NoLoss(), List.of(), List.of(), delayNs, 0, 0, 0, 0, 0, 0, 0, 0);
+        return PathImpairment.of(delayNs, 0, 0, 0);
     }
 
     private long delay() {

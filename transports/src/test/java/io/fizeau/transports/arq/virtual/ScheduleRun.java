@@ -181,7 +181,7 @@ final class ScheduleRun {
                 && path.reorderPpm() == 0
                 && path.jitterNs() == 0
                 && path.corruptPpm() == 0
-                && path.rateBitsPerSecond() == 0;
+                && path.meanBitsPerSecond() == 0;
     }
 
     private static boolean neverStalls(final Traffic traffic) {

@@ -81,20 +81,22 @@ class NftRulesTest {
                 "duplicate=1%",
                 "corrupt=1%",
                 "reorder=1%",
-                "blackout=1s+100ms"
+                "blackout=1s+100ms",
+                "rate=10mbit/2s;1mbit/2s",
+                "rate=10mbit:aqm=codel",
+                "rate=10mbit:police=100k"
             })
     void shouldRejectImpairmentsThatNeedRelay(final String impairment) {
-        assertThat(NftKind.unsupportedImpairmentReason(Impairment.parse(impairment))
-                        .orElse(""))
+        assertThat(new NftKind().unsupportedReason(Impairment.parse(impairment)).orElse(""))
                 .contains("link=nft")
                 .contains("link=tun");
     }
 
     @Test
     void shouldRejectTimeBasedBursts() {
-        assertThat(NftKind.unsupportedImpairmentReason(Impairment.parse("loss=1%:burst=4ms")))
+        assertThat(new NftKind().unsupportedReason(Impairment.parse("loss=1%:burst=4ms")))
                 .isPresent();
-        assertThat(NftKind.unsupportedImpairmentReason(Impairment.parse("loss=1%:burst=4:rate=50mbit")))
+        assertThat(new NftKind().unsupportedReason(Impairment.parse("loss=1%:burst=4:rate=50mbit")))
                 .isEmpty();
     }
 }

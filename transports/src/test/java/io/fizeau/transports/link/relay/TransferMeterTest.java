@@ -50,7 +50,7 @@ class TransferMeterTest {
         }
         meter.onDutyCycle(nowNs, 0);
 
-        long bitsPerSecond = impairment.toServer().rateBitsPerSecond();
+        long bitsPerSecond = impairment.toServer().meanBitsPerSecond();
         double modelledNs = impairment.toServer().delayNs()
                 + (bitsPerSecond == 0 ? 0 : 8e9 * packets * PACKET_BYTES / bitsPerSecond);
         assertThat(nowNs > 1.1 * modelledNs).isEqualTo(isLate);

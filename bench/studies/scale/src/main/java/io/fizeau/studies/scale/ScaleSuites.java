@@ -105,7 +105,7 @@ public final class ScaleSuites implements SuiteProvider {
 
         /** A relay of UDP sockets keeps one for each connection, and has too few for thousands of setups. */
         @Override
-        public boolean supportsLink(final LinkKind link) {
+        public boolean supportsLink(final LinkKind link, final Map<String, String> params) {
             return descriptor().equals(ECHOING) || !link.hasUserSpaceRelay() || link.forwardsIpPackets();
         }
 

@@ -29,10 +29,13 @@ import io.fizeau.transports.aeron.DriverDirectories;
 import io.fizeau.transports.link.ImpairedHop;
 import io.fizeau.transports.link.Link;
 import io.fizeau.transports.link.LinkKind;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import io.fizeau.transports.multicast.MulticastOptions;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The suite of {@link FanOutBenchmark}. */
 public final class FanOutSuite extends Suite {
@@ -137,8 +140,16 @@ public final class FanOutSuite extends Suite {
         return 1 + (hasPortPerSubscriber ? fanOut.subscribers() + (fanOut.slow().isPresent() ? 1 : 0) : 0);
     }
 
+    /** The switch counts a packet as lost when it enters, and CoDel decides later. */
     @Override
-    public boolean supportsLink(final LinkKind link) {
+    public Set<ImpairmentFeature> linkFeatures() {
+        final Set<ImpairmentFeature> features = EnumSet.copyOf(super.linkFeatures());
+        features.remove(ImpairmentFeature.AQM);
+        return features;
+    }
+
+    @Override
+    public boolean supportsLink(final LinkKind link, final Map<String, String> params) {
         return link.forwardsIpPackets();
     }
 
