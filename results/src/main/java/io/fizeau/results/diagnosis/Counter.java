@@ -80,6 +80,10 @@ public enum Counter {
     TRANSMISSION_TIME("link:transmission.norm", "ns/op"),
     /** The serialisation delay of the largest request and the largest response; absent unless there are several size classes. */
     MAX_TRANSMISSION_TIME("link:maxTransmission", "ns"),
+    /** The median delay that a changing rate adds to the load of an open loop, if that is a steady flow in an unbounded queue. */
+    MEDIAN_DIP_DELAY("link:dipDelay.median", "ns"),
+    /** The longest such delay. */
+    MAX_DIP_DELAY("link:dipDelay.longest", "ns"),
     /** See {@link LinkLoad#QUEUE_DELAY}. */
     QUEUE_DELAY(LinkLoad.QUEUE_DELAY),
     /** See {@link LinkLoad#UTILIZATION}. */

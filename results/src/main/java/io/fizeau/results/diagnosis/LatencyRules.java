@@ -25,6 +25,7 @@ import java.util.function.Function;
 final class LatencyRules {
     /** The causes outside client and server. What the link adds is known exactly, so it comes first. */
     private static final List<Function<Evidence, Optional<Diagnosis>>> ENVIRONMENT = List.of(
+            LatencyRules::rateDips,
             LatencyRules::loss,
             LatencyRules::lateTransfers,
             LatencyRules::linkRate,
@@ -112,6 +113,19 @@ final class LatencyRules {
                         : new Diagnosis(
                                 Bottleneck.UNKNOWN,
                                 "packets are lost, but their recovery does not explain so high a latency"));
+    }
+
+    /** A dip also overflows the queue, but the backlog would exist without that loss. */
+    static Optional<Diagnosis> rateDips(final Evidence row) {
+        final boolean isTail = row.tail().isPresent();
+        final double latencyNs = isTail ? row.tail().valueNs() : row.get(MEDIAN_LATENCY);
+        final double delayNs = row.get(isTail ? Counter.MAX_DIP_DELAY : Counter.MEDIAN_DIP_DELAY);
+        return Diagnosis.when(
+                row.sum(RTT) < CommonRules.DOMINANT_LATENCY_FRACTION * latencyNs
+                        && row.sum(RTT) + delayNs >= CommonRules.DOMINANT_LATENCY_FRACTION * latencyNs,
+                Bottleneck.LINK_RATE,
+                "the rate at times falls below the load, which then waits for up to "
+                        + row.text(Counter.MAX_DIP_DELAY));
     }
 
     private static Optional<Diagnosis> lateTransfers(final Evidence row) {

@@ -21,6 +21,7 @@ final class TailRules {
     /** The first rule that applies decides. A pause also causes drops, queues and schedule lag, so it comes first. */
     private static final List<Function<Evidence, Optional<Diagnosis>>> BY_PRECEDENCE = List.of(
             TailRules::jvmPauses,
+            LatencyRules::rateDips,
             TailRules::largeMessages,
             LatencyRules::loss,
             TailRules::linkQueue,
@@ -46,7 +47,7 @@ final class TailRules {
     static Diagnosis of(final Evidence row, final Diagnosis median) {
         final TailLatency tail = row.tail();
         if (row.get(MEDIAN_LATENCY) >= DOMINANT_LATENCY_FRACTION * tail.valueNs()) {
-            return LatencyRules.loss(row).orElse(median);
+            return LatencyRules.rateDips(row).or(() -> LatencyRules.loss(row)).orElse(median);
         }
         return Diagnosis.first(BY_PRECEDENCE, row)
                 .map(found -> new Diagnosis(found.bottleneck(), tail.name() + ": " + found.evidence()))

@@ -168,19 +168,22 @@ public final class RateSchedule {
                 + Math.round((restBytes - bytes[low]) / (bytes[high] - bytes[low]) * (timesNs[high] - timesNs[low]));
     }
 
-    /** Returns the longest delay of a steady flow in an unbounded queue; infinite if it exceeds the mean rate. */
-    public double maxDelayNs(final double bitsPerSecond) {
+    /** Returns a quantile, from 0 to 1, of a steady flow's delay in an unbounded queue; infinite if the flow exceeds the mean rate. */
+    public double delayNs(final double bitsPerSecond, final double quantile) {
         if (bitsPerSecond >= meanBitsPerSecond()) {
             return Double.POSITIVE_INFINITY;
         }
         final long stepNs = Math.max(1, periodNs / STEPS_PER_PERIOD);
         double position = 0;
-        long maxNs = 0;
-        for (long timeNs = 0; timeNs < 2 * periodNs; timeNs += stepNs) {
-            position = Math.max(position, bytesBefore(timeNs)) + bitsPerSecond * stepNs / Byte.SIZE / NS_PER_SECOND;
-            maxNs = Math.max(maxNs, timeOfNs(position) - timeNs);
+        final long[] delaysNs = new long[STEPS_PER_PERIOD];
+        // The second period starts with the backlog of the first.
+        for (int step = 0; step < 2 * STEPS_PER_PERIOD; step++) {
+            position =
+                    Math.max(position, bytesBefore(step * stepNs)) + bitsPerSecond * stepNs / Byte.SIZE / NS_PER_SECOND;
+            delaysNs[step % STEPS_PER_PERIOD] = Math.max(0, timeOfNs(position) - step * stepNs);
         }
-        return (double) maxNs;
+        Arrays.sort(delaysNs);
+        return (double) delaysNs[(int) (quantile * (STEPS_PER_PERIOD - 1))];
     }
 
     @Override
