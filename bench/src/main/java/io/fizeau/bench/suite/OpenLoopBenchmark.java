@@ -10,6 +10,7 @@ import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.OpenLoop;
 import io.fizeau.core.settings.SendMode;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -117,6 +118,7 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
         if (BackgroundTraffic.isSelected(Map.of(BackgroundTraffic.PARAM, background))) {
             trial.startBackgroundTraffic();
         }
+        trial.setMeasurementTime(params.getMeasurement().getTime().convertTo(TimeUnit.NANOSECONDS));
         loop = trial.loop();
         remainingWarmUpIterations = params.getWarmup().getCount();
     }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecoverySuiteTest {
     @ParameterizedTest
     @CsvSource({
-        "loss=1%:delay=1ms, gap, auto, plants its own losses",
-        "down.drops=3, gap, auto, plants its own losses",
+        "loss=1%:delay=1ms, gap, auto, does not support loss",
+        "down.drops=3, gap, auto, does not support loss",
         "delay=1ms, hole, auto, pattern",
         "delay=1ms, gap, 3, does not apply",
         "delay=1ms, burst, auto, shorter than the link",

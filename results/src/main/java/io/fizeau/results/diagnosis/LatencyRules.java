@@ -86,6 +86,9 @@ final class LatencyRules {
 
     static Optional<Diagnosis> loss(final Evidence row) {
         final TailLatency tail = row.tail();
+        if (row.get(RETRANSMISSIONS) == 0 && row.pathDrops() >= tail.fraction() && tail.isCensored()) {
+            return Optional.of(new Diagnosis(Bottleneck.LOSS, "the link drops messages, and none is retransmitted"));
+        }
         final double latencyNs = tail.isPresent() ? tail.valueNs() : row.get(MEDIAN_LATENCY);
         final double share = tail.isPresent() ? tail.fraction() : 0.5;
         final boolean isClosedLoop = row.load() == Load.CLOSED_LOOP;

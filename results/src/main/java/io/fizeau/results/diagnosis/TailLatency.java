@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.DisturbanceKind;
@@ -70,6 +71,17 @@ record TailLatency(String name, double valueNs, double fraction, double schedule
 
     boolean isPresent() {
         return valueNs > 0;
+    }
+
+    /** Returns whether the percentile is only the deadline of missing messages in most forks. */
+    boolean isCensored() {
+        final String percentile = name.substring(name.lastIndexOf(':') + 1);
+        return !name.equals(Metrics.MEAN.id())
+                && 2
+                                * forks.stream()
+                                        .filter(fork -> OpenLoopMetrics.isCensored(fork, percentile))
+                                        .count()
+                        > forks.size();
     }
 
     long messageCount() {

@@ -80,7 +80,7 @@ final class CapacitySection {
                                 "capacity",
                                 scenario.fullTitle() + ": goodput over time.",
                                 "The forks of round " + (round + 1)
-                                        + ", which met the same rates. The capacity includes headers. Goodput exceeds it when a repaired loss releases the messages behind it.",
+                                        + ", which had the same capacity. The capacity includes headers. Goodput exceeds it when head-of-line blocking ends.",
                                 time,
                                 new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LINEAR),
                                 List.of(),

@@ -203,7 +203,7 @@ public final class ExperimentKeys {
             OptionGroup.NETWORK,
             ValueType.impairments(),
             "IMPAIRMENT",
-            "the network impairments to emulate, such as loss=1%:delay=2ms,loss=1%:burst=4:rate=50mbit");
+            "the network impairments to emulate, such as loss=1%:delay=2ms,rate=50mbit:aqm=codel,up.rate=@lte.trace");
     public static final ExperimentKey<String> LINK = register(
             "link",
             FOR_TRANSPORTS,

@@ -173,7 +173,7 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
             final Suite suite = Suites.forPlanning(row.benchmark());
             if (usesLink(row) && !suite.supportsLink(kind, row.params())) {
                 return Optional.of("it does not support suite " + suite.label()
-                        + (suite.supportsLink(kind, Map.of()) ? " with these parameters" : ""));
+                        + (suite.supportsLink(kind, Map.of()) ? " with these parameters: use --link tun" : ""));
             }
         }
         final Optional<String> rowReason = rows.stream()

@@ -312,16 +312,22 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 params.remove(name);
             }
         }
+
+        final Suite suite = Suites.forPlanning(row.benchmark());
+        final Impairment impairment = ExperimentException.attributeTo(
+                ExperimentYaml.JMH,
+                () -> TrialImpairment.of(params, Impairment.NONE).impairment());
+        ImpairmentFeature.unsupported(impairment, suite.linkFeatures()).ifPresent(text -> {
+            throw new ExperimentException("impair", "--impair: suite " + suite.label() + ' ' + text);
+        });
+        rejectIf(
+                request.isSweep() && !impairment.changingRates().isEmpty(),
+                "impair",
+                "--impair: a sweep needs a constant rate, or its steps would meet different capacities:"
+                        + " use fizeau run --suites openloop with several --rates");
         ExperimentException.check(
                 ExperimentYaml.JMH,
-                () -> Suites.forPlanning(row.benchmark())
-                        .validate(new RowRequest(params, registry, request.isRemote(), request.usesHosts())));
-        final Suite suite = Suites.forPlanning(row.benchmark());
-        ImpairmentFeature.unsupported(
-                        TrialImpairment.of(params, Impairment.NONE).impairment(), suite.linkFeatures())
-                .ifPresent(text -> {
-                    throw new ExperimentException("impair", "--impair: suite " + suite.label() + ' ' + text);
-                });
+                () -> suite.validate(new RowRequest(params, registry, request.isRemote(), request.usesHosts())));
         if (OpenLoopParams.PER_SIZE.equals(params.get(Params.CONNECTIONS))
                 && benchmarks.stream()
                         .flatMap(benchmark -> benchmark.workload().sizes().stream())

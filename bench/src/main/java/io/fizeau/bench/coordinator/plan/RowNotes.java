@@ -6,8 +6,10 @@ import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.Quantity;
 import io.fizeau.results.document.NumberFormats;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,10 +34,43 @@ record RowNotes(
         Function<PlannedRow, JmhArguments> jmh,
         Function<PlannedRow, Transports> registry) {
 
+    /** A part of one further period hardly changes the mean of so many. */
+    private static final int MIN_AVERAGED_PERIODS = 20;
+
     /** Returns one sentence for each note. */
     List<String> all() {
-        return Stream.of(settlingNotes(), pathTimeNotes(), orderNotes())
+        return Stream.of(settlingNotes(), pathTimeNotes(), excerptNotes(), streamNotes(), orderNotes())
                 .flatMap(List::stream)
+                .toList();
+    }
+
+    /** States how much of a changing rate a fork measures, unless that is whole periods. */
+    private List<String> excerptNotes() {
+        return rows.stream()
+                .flatMap(row -> {
+                    final long periodMs = path.ofRow(row.params()).period().toMillis();
+                    final long measuredMs = jmh.apply(row).measurementTime().convertTo(TimeUnit.MILLISECONDS);
+                    return periodMs == 0 || measuredMs % periodMs == 0 || measuredMs > MIN_AVERAGED_PERIODS * periodMs
+                            ? Stream.empty()
+                            : Stream.of("the rate repeats after " + NumberFormats.duration(periodMs * 1e6)
+                                    + ", and an iteration measures " + NumberFormats.duration(measuredMs * 1e6)
+                                    + ", so the capacity differs between rounds: -- -r "
+                                    + Quantity.DURATION.format(periodMs * 1_000_000) + " measures one period.");
+                })
+                .distinct()
+                .toList();
+    }
+
+    private List<String> streamNotes() {
+        return rows.stream()
+                .filter(row -> Suites.forPlanning(row.benchmark()).equals(TransportSuites.ONE_WAY))
+                .map(row -> path.ofRow(row.params()).impairment())
+                .filter(link -> link.toServer().rateLimit().isEmpty()
+                        && link.toClient().rateLimit().isPresent())
+                .map(
+                        any ->
+                                "throughput streams towards the server, so down.rate limits only its acknowledgements: up.rate limits the stream.")
+                .limit(1)
                 .toList();
     }
 

@@ -6,6 +6,8 @@ import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Topology;
 import io.fizeau.results.suite.DefaultBaseline;
+import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +37,14 @@ record SelectedBenchmark(
 
     LinkUse linkUse() {
         return suite.linkUse();
+    }
+
+    /** Returns false if the suite does not support an impairment that the user has selected for all suites. */
+    boolean supportsImpairments() {
+        return impairmentSelection().filter(SuiteSettings::isShared).stream()
+                .flatMap(selection -> selection.impairments().stream())
+                .allMatch(text -> ImpairmentFeature.unsupported(Impairment.parse(text), suite.linkFeatures())
+                        .isEmpty());
     }
 
     boolean isCluster() {

@@ -269,7 +269,9 @@ public final class SuitePlanner implements RowCatalog {
             final List<SelectedBenchmark> supported = suiteBenchmarks.stream()
                     .filter(benchmark -> benchmark.workload().isSupportedBy(benchmark))
                     .toList();
-            supported.forEach(benchmark -> benchmarks.putIfAbsent(benchmark.benchmark(), benchmark));
+            supported.stream()
+                    .filter(benchmark -> !request.suites().isEmpty() || benchmark.supportsImpairments())
+                    .forEach(benchmark -> benchmarks.putIfAbsent(benchmark.benchmark(), benchmark));
             if (supported.isEmpty()) {
                 unsupportedSuites.add(suiteBenchmarks);
             }

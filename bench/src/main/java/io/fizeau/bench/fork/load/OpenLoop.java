@@ -62,6 +62,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     private long elapsedNs; // finish() writes this field, unsentCount and serverCorruptCount.
     private long unsentCount;
     private long serverCorruptCount;
+    private long maxPhaseNs = Long.MAX_VALUE;
     private long previousStaleCount;
     private long unansweredCount; // of earlier phases; only so many stale responses are not duplicates
     private long pollCount;
@@ -248,6 +249,11 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         return episodes;
     }
 
+    /** Ends the schedule of the current phase after the given time, even if back pressure holds up its last send for longer. */
+    public void limitPhase(final long durationNs) {
+        maxPhaseNs = durationNs;
+    }
+
     /** Makes one unrecorded round trip on each connection. */
     public void ping() {
         for (int i = 0; i < connections.size(); i++) {
@@ -274,8 +280,9 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     @Override
     public void finish() {
         final long endNs = System.nanoTime();
-        elapsedNs = Math.max(1, endNs - startNs);
-        unsentCount = sender.finish(endNs, endNs + loopSettings.deadlineNs());
+        elapsedNs = Math.max(1, Math.min(maxPhaseNs, endNs - startNs));
+        maxPhaseNs = Long.MAX_VALUE;
+        unsentCount = sender.finish(startNs + elapsedNs, endNs + loopSettings.deadlineNs());
         if (!awaitResponses(endNs + loopSettings.deadlineNs())) {
             while (perSize != null && perSize.hasBacklog()) {
                 sink.idle(Long.MAX_VALUE);

@@ -61,7 +61,7 @@ public enum LossPattern {
         final TrialImpairment link = TrialImpairment.of(params, Impairment.NONE);
         checkRate(params, link.roundTripNs());
         ImpairmentFeature.unsupported(link.impairment(), LINK_FEATURES).ifPresent(text -> {
-            throw TransportException.badRequest("a pattern plants its own losses, so it " + text);
+            throw TransportException.badRequest("suite recovery " + text);
         });
     }
 

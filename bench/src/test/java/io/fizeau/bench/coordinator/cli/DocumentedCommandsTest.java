@@ -219,7 +219,9 @@ class DocumentedCommandsTest {
                         && !key.equals(PRESET)
                         && !texts.stream().allMatch(PLACEHOLDER.asMatchPredicate())) {
                     try {
-                        key.parse(texts);
+                        key.parse(texts.stream()
+                                .map(text -> text.replace("=@", "=@" + ROOT + "/"))
+                                .toList());
                     } catch (ExperimentException e) {
                         errors.add(e);
                     }

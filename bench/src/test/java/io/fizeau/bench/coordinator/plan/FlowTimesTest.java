@@ -16,9 +16,11 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +92,41 @@ class FlowTimesTest {
                 .isNotEmpty();
         assertThatThrownBy(() -> Plans.plan(experiment.with(RATES, List.of("2")), Plans.HOST))
                 .hasMessageContaining("offer at least 20 msg/s");
+    }
+
+    @Test
+    void shouldMeasureWholePeriodsOrSayThatItDoesNot() {
+        SuitePlan plan = plan("throughput", "tcp-nio", "rate=10mbit/4s;1mbit/3s");
+
+        assertThat(plan.jmh(plan.rows().get(0)).measurementTime().convertTo(TimeUnit.MILLISECONDS) % 7_000)
+                .isZero();
+        assertThat(plan.notes()).isEmpty();
+        assertThat(plan("throughput", "tcp-nio", "rate=10mbit/4s;1mbit/3s", "-r", "5s")
+                        .notes())
+                .anyMatch(note -> note.contains("-r 7s measures one period"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rate=10mbit/1s;1mbit/1s", "rate=10mbit:aqm=codel", "rate=10mbit:police=100k"})
+    void shouldRejectInEverySuiteWhatItDoesNotDeclare(String link) {
+        Experiment experiment = Experiment.ofSuites().with(IMPAIR, List.of(link));
+
+        assertThat(Plans.plan(experiment, Plans.HOST).rows()).isNotEmpty();
+        assertThat(Suites.installed())
+                .filteredOn(suite -> !suite.linkFeatures().containsAll(ImpairmentFeature.of(Impairment.parse(link))))
+                .isNotEmpty()
+                .allSatisfy(suite -> assertThatThrownBy(() -> Plans.plan(
+                                experiment.with(
+                                        SUITES, List.of(suite.descriptor().benchmark())),
+                                Plans.HOST))
+                        .hasMessageContaining("--impair"));
+    }
+
+    @Test
+    void shouldRejectASweepOverAChangingRate() {
+        assertThatThrownBy(() ->
+                        Plans.plan(Experiment.ofSweep().with(IMPAIR, List.of("rate=10mbit/1s;1mbit/1s")), Plans.HOST))
+                .hasMessageContaining("a sweep needs a constant rate");
     }
 
     private static long warmUpSeconds(SuitePlan plan) {

@@ -118,7 +118,9 @@ public final class CapacityTraces {
         }
         if (previousMs == 0) {
             throw TransportException.badRequest(file + ":" + Math.max(1, number)
-                    + ": a trace must end with a time above 0 ms, which is its period");
+                    + (number == 0
+                            ? ": the trace is empty"
+                            : ": a trace must end with a time above 0 ms, which is its period"));
         }
         return timesMs.build().toArray();
     }
@@ -140,7 +142,7 @@ public final class CapacityTraces {
             throw TransportException.badRequest(file + ":" + number + ": '"
                     + line.substring(0, Math.min(line.length(), MAX_QUOTED_LENGTH))
                             .replaceAll("[^ -~]", "?") + "' is not a time in whole milliseconds, from 0 to "
-                    + MAX_TIME_MS + ": a trace has one line for each packet");
+                    + MAX_TIME_MS + ": a trace has one line for each delivery opportunity");
         }
         if (timeMs < previousMs) {
             throw TransportException.badRequest(file + ":" + number + ": " + timeMs + " ms precedes the " + previousMs

@@ -229,7 +229,7 @@ public record Impairment(
             final boolean isDown = prefixedName.startsWith(LinkDirection.TO_CLIENT.prefix());
             final String name = isUp || isDown ? prefixedName.substring(prefixedName.indexOf('.') + 1) : prefixedName;
             if (!ImpairmentParameter.PARAMETER_NAMES.contains(name)) {
-                throw parameter.invalid("is an unknown parameter");
+                throw parameter.invalid("is an unknown parameter" + SYNTAX_HINT);
             }
             if (!isDown) {
                 putOnce(toServerParameters, name, parameter);

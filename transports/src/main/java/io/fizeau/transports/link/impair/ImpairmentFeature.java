@@ -60,16 +60,20 @@ public enum ImpairmentFeature {
         return features;
     }
 
-    /** Returns a phrase such as {@code does not support aqm, only loss, rate}; empty if an impairment needs only the given features. */
+    /** Returns a phrase such as {@code does not support aqm; it supports loss, a constant rate}; empty if an impairment needs only the given features. */
     public static Optional<String> unsupported(final Impairment impairment, final Set<ImpairmentFeature> supported) {
         final Set<ImpairmentFeature> missing = of(impairment);
         missing.removeAll(supported);
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("does not support " + labels(missing, " or ") + ", but only " + labels(supported, ", "));
+                : Optional.of(
+                        "does not support " + labels(missing, " or ") + "; it supports " + labels(supported, ", "));
     }
 
     private static String labels(final Set<ImpairmentFeature> features, final String separator) {
-        return features.stream().sorted().map(feature -> feature.names.get(0)).collect(Collectors.joining(separator));
+        return features.stream()
+                .sorted()
+                .map(feature -> feature == RATE ? "a constant rate" : feature.names.get(0))
+                .collect(Collectors.joining(separator));
     }
 }

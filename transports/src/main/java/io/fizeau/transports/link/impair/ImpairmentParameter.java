@@ -28,21 +28,21 @@ record ImpairmentParameter(String name, String value) {
             "interval",
             "police");
 
-    /** The suffix of every parse error. */
+    /** The suffix of an error about the syntax or a name. */
     static final String KNOWN_PARAMETERS_HINT = "; the parameters are " + String.join(", ", PARAMETER_NAMES)
             + " (prefix up. or down. for one direction)" + ", pairs, seed, or none alone";
 
     /** One part per million is the fourth decimal of a percentage. */
     private static final int PPM_DECIMALS = 4;
 
-    /** Returns a one-line error that names this parameter, the reason and the known parameters. */
+    /** Returns a one-line error that names this parameter and the reason. */
     TransportException invalid(final String reason) {
-        return TransportException.badRequest(this + " " + reason + KNOWN_PARAMETERS_HINT);
+        return TransportException.badRequest(this + " " + reason);
     }
 
     /** Returns a one-line error with a cause. */
     TransportException invalid(final String reason, final Throwable cause) {
-        return TransportException.badRequest(this + " " + reason + KNOWN_PARAMETERS_HINT, cause);
+        return TransportException.badRequest(this + " " + reason, cause);
     }
 
     @Override

@@ -110,7 +110,7 @@ final class PathImpairmentParser {
         if (rate.value().startsWith(CapacityTraces.MARK)) {
             return CapacityTraces.read(rate.value().substring(CapacityTraces.MARK.length()));
         }
-        if (!rate.value().contains("/") && !rate.value().contains(";")) {
+        if (rate.value().matches("\\d[^/;]*")) {
             return RateSchedule.constant(rate.bitsPerSecond(MIN_BITS_PER_SECOND, MAX_BITS_PER_SECOND));
         }
         final List<RateSchedule.Step> steps = new ArrayList<>();
@@ -233,7 +233,11 @@ final class PathImpairmentParser {
     private void requireDependency(final String name, final String requiredName) {
         final ImpairmentParameter parameter = parameters.get(name);
         if (parameter != null && !parameters.containsKey(requiredName)) {
-            throw parameter.invalid("requires " + requiredName + " in the same direction");
+            throw parameter.invalid("requires " + requiredName + " in the same direction"
+                    + (parameter.name().equals(name) ? ": without the prefix up. or down., it applies to both" : "")
+                    + (name.equals("burst") && parameters.containsKey("rate")
+                            ? "; police sets the burst size of a policer"
+                            : ""));
         }
     }
 

@@ -20,8 +20,6 @@ public final class RateSchedule {
     /** A trace delivers in instants, so its peak rate is a mean over this time. */
     private static final long PEAK_WINDOW_NS = 250_000_000;
 
-    private static final int STEPS_PER_PERIOD = 10_000;
-
     private final String text;
 
     // The corners of the cumulative capacity in one period, from (0, 0). Both arrays ascend, but not strictly.
@@ -168,22 +166,22 @@ public final class RateSchedule {
                 + Math.round((restBytes - bytes[low]) / (bytes[high] - bytes[low]) * (timesNs[high] - timesNs[low]));
     }
 
-    /** Returns a quantile, from 0 to 1, of a steady flow's delay in an unbounded queue; infinite if the flow exceeds the mean rate. */
-    public double delayNs(final double bitsPerSecond, final double quantile) {
-        if (bitsPerSecond >= meanBitsPerSecond()) {
-            return Double.POSITIVE_INFINITY;
+    /**
+     * Returns the delays of a steady flow in an unbounded queue that is empty at the start, for the middles of equal steps of time.
+     *
+     * @param startNs the time within the schedule at which the flow starts.
+     */
+    public double[] delaysNs(final double bitsPerSecond, final long startNs, final long stepNs, final int steps) {
+        final double halfStepBytes = bitsPerSecond * stepNs / 2 / Byte.SIZE / NS_PER_SECOND;
+        final double[] delaysNs = new double[steps];
+        double position = bytesBefore(startNs);
+        for (int step = 0; step < steps; step++) {
+            final long timeNs = startNs + step * stepNs + stepNs / 2;
+            position = Math.max(position + halfStepBytes, bytesBefore(timeNs));
+            delaysNs[step] = Math.max(0, timeOfNs(position + 1) - timeNs);
+            position = Math.max(position + halfStepBytes, bytesBefore(timeNs + stepNs / 2));
         }
-        final long stepNs = Math.max(1, periodNs / STEPS_PER_PERIOD);
-        double position = 0;
-        final long[] delaysNs = new long[STEPS_PER_PERIOD];
-        // The second period starts with the backlog of the first.
-        for (int step = 0; step < 2 * STEPS_PER_PERIOD; step++) {
-            position =
-                    Math.max(position, bytesBefore(step * stepNs)) + bitsPerSecond * stepNs / Byte.SIZE / NS_PER_SECOND;
-            delaysNs[step % STEPS_PER_PERIOD] = Math.max(0, timeOfNs(position) - step * stepNs);
-        }
-        Arrays.sort(delaysNs);
-        return (double) delaysNs[(int) (quantile * (STEPS_PER_PERIOD - 1))];
+        return delaysNs;
     }
 
     @Override

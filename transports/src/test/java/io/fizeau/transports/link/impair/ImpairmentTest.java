@@ -174,7 +174,6 @@ class ImpairmentTest {
                         TransportException.class,
                         e -> assertThat(e.recoveryAction()).isEqualTo(RecoveryAction.ABORT))
                 .hasMessageContaining(message)
-                .hasMessageContaining("the parameters are loss, burst, gilbert, drops")
                 .hasMessageNotContaining("\n");
     }
 

@@ -1,0 +1,87 @@
+package io.fizeau.bench.coordinator.cli;
+
+import static io.fizeau.bench.HostRequirements.assumeTun;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.Saturation;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.suite.SizeClass;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs open loops through bottlenecks whose effect is known. */
+@Tag("ci")
+class BottleneckRunIT {
+    @TempDir
+    Path home;
+
+    @Test
+    void shouldTellADipFromAnOverloadedServer() throws IOException, InterruptedException {
+        List<Row> rows = run("--sizes 1KiB --rates 400 --impair delay=5ms:rate=10mbit/2s;1mbit/1s:queue=1m"
+                + " -- -w 1s -r 3s -p service=none,constant:4ms");
+
+        assertThat(rows)
+                .hasSize(2)
+                .allSatisfy(row -> assertThat(isSaturated(row))
+                        .isEqualTo(row.key().params().containsValue("constant:4ms")));
+    }
+
+    @Test
+    void shouldNotLetTheBucketOfAPolicerHideAnOverload() throws IOException, InterruptedException {
+        List<Row> rows = run("--sizes 1KiB --rates 50,200 --impair delay=5ms:rate=1mbit:police=4m -- -w 1s -r 2s");
+
+        assertThat(rows)
+                .hasSize(2)
+                .allSatisfy(row -> assertThat(isSaturated(row))
+                        .isEqualTo(row.key().params().containsValue("200")));
+    }
+
+    /** 40 KiB take a third of a second, and a tenth of the messages are that large. */
+    @Test
+    void shouldKeepSmallMessagesFromWaitingBehindLargeOnesAndRepeatFromTheRunFolder()
+            throws IOException, InterruptedException {
+        Path trace = Files.writeString(home.resolve("steady.trace"), "12\n");
+        List<Row> rows = run("--sizes 64@90%+40KiB/64@10% --rates 15 --impair delay=5ms:up.rate=@" + trace
+                + ":up.queue=8k -- -w 1s -r 6s -p connections=1,per-size");
+        Files.delete(trace);
+
+        Map<String, Double> latenciesNs = rows.stream()
+                .collect(Collectors.toMap(
+                        row -> row.key().params().getOrDefault("connections", "1"),
+                        row -> RowMetrics.value(row, SizeClass.UP_TO_64.percentile("p90"))
+                                .value()));
+        assertThat(latenciesNs.get("per-size")).isLessThan(latenciesNs.getOrDefault("1", 0.0) / 2);
+        assertThat(DryRun.of(home, "run", runFolder().resolve("experiment.yaml").toString())
+                        .status())
+                .isZero();
+    }
+
+    private static boolean isSaturated(Row row) {
+        return Saturation.isSaturated(row.forks().get(0));
+    }
+
+    private List<Row> run(String options) throws IOException, InterruptedException {
+        assumeTun();
+        String command = "run --suites openloop --transports tcp-nio --rounds 1 --seed 1 --skip-tck " + options;
+        try (FizeauProcess fizeau = FizeauProcess.start(home, command.split(" ", -1))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+        }
+        return RunReader.read(runFolder()).rows();
+    }
+
+    private Path runFolder() throws IOException {
+        try (Stream<Path> runs = Files.list(home.resolve("results/runs"))) {
+            return runs.filter(Files::isDirectory).findFirst().orElseThrow();
+        }
+    }
+}
