@@ -9,6 +9,6 @@ perSuite:
     jmh: -r 20s -p congestion=cubic,bbr # one period of the trace
   openloop:
     sizes: 64@99.5%+128KiB/64@0.5%
-    rates: 200
+    rates: 400
     impair: delay=10ms:rate=10mbit:queue=32k
     jmh: -p connections=1,per-size

@@ -8,6 +8,7 @@ import io.fizeau.core.error.TransportException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -234,6 +235,19 @@ public record JmhArguments(
             }
         }
         return params;
+    }
+
+    /**
+     * Returns a new list in which each parameter has only its first value. A row has its own values, and JMH would repeat its fork
+     * for each value of a parameter that does not apply to it.
+     */
+    public static List<String> withFirstValues(final List<String> arguments) {
+        final List<String> single = new ArrayList<>();
+        byKey(arguments)
+                .values()
+                .forEach(pair -> single.addAll(
+                        pair.get(0).equals("-p") ? List.of("-p", pair.get(1).split(",", -1)[0]) : pair));
+        return single;
     }
 
     private static List<String> filter(final List<String> arguments, final Predicate<String> isIncluded) {

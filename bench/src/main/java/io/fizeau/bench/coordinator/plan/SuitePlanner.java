@@ -376,8 +376,10 @@ public final class SuitePlanner implements RowCatalog {
      */
     private static JmhArguments jmh(final SelectedBenchmark benchmark, final Duration duration) {
         final SuiteSettings settings = benchmark.settings();
+        final List<String> arguments =
+                ExperimentException.attributeTo("jmh", () -> JmhArguments.withFirstValues(settings.jmh()));
         final JmhArguments jmh =
-                ExperimentException.attributeTo("jmh", () -> JmhArguments.parse(settings.jmh(), settings.warmup()));
+                ExperimentException.attributeTo("jmh", () -> JmhArguments.parse(arguments, settings.warmup()));
         final double iterations = (double) settings.rounds() * jmh.measurementIterations();
         final long timeMs = (long)
                 Math.ceil(duration.isZero() ? minIterationMs(benchmark, iterations) : duration.toMillis() / iterations);
@@ -385,7 +387,7 @@ public final class SuitePlanner implements RowCatalog {
                 || (duration.isZero() && timeMs <= jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS))) {
             return jmh;
         }
-        final List<String> arguments = new ArrayList<>(settings.jmh());
+
         arguments.addAll(List.of("-r", timeMs % 1_000 == 0 ? timeMs / 1_000 + "s" : timeMs + "ms"));
         return JmhArguments.parse(arguments, settings.warmup());
     }

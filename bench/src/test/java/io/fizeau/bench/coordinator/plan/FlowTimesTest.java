@@ -123,6 +123,24 @@ class FlowTimesTest {
     }
 
     @Test
+    void shouldNotRepeatAForkForTheValuesOfAParameterThatItsRowLacks() {
+        SuitePlan plan = Plans.plan(
+                Experiment.ofSuites()
+                        .with(TRANSPORTS, List.of("tcp-nio", "aeron-udp"))
+                        .with(IMPAIR, List.of("delay=1ms"))
+                        .withJmh(List.of("-p", "congestion=cubic,reno")),
+                Plans.HOST);
+
+        assertThat(plan.rows())
+                .anyMatch(row -> "reno".equals(row.params().get("congestion")))
+                .allSatisfy(row -> assertThat(plan.jmh(row)
+                                .options()
+                                .getParameter("congestion")
+                                .get())
+                        .hasSize(1));
+    }
+
+    @Test
     void shouldRejectASweepOverAChangingRate() {
         assertThatThrownBy(() ->
                         Plans.plan(Experiment.ofSweep().with(IMPAIR, List.of("rate=10mbit/1s;1mbit/1s")), Plans.HOST))
