@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Runs several benchmarks in this JVM, so that its class log shows what each of them loads. Each has its own class loader and
@@ -20,9 +18,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class BriefRunMain {
     /** In this JVM's settings, the list of the benchmarks' directories. Each has the settings of {@link JmhMain}. */
     public static final String DIRECTORIES = "directory.";
-
-    /** In a benchmark's {@link ForkFile#RESULT}, the list of the classes that its own class loader defined. */
-    public static final String OWN_CLASSES = "class.";
 
     /** The class that each benchmark loads first. It is named, because this class must not load it. */
     public static final String ENTRY_CLASS = "io.fizeau.bench.agent.JmhMain";
@@ -39,13 +34,12 @@ public final class BriefRunMain {
         final Properties systemProperties = System.getProperties();
         for (final String directory : directories) {
             System.setProperties((Properties) systemProperties.clone());
-            try (RecordingLoader loader = new RecordingLoader(classPath)) {
+            try (URLClassLoader loader =
+                    new URLClassLoader(classPath.toArray(new URL[0]), ClassLoader.getPlatformClassLoader())) {
                 if (!run(Path.of(directory), directories.size() == 1 ? ClassLoader.getSystemClassLoader() : loader)) {
                     break;
                 }
-                final Properties result = new Properties();
-                ForkFile.putList(result, OWN_CLASSES, List.copyOf(loader.classes));
-                ForkFile.RESULT.write(Path.of(directory), result);
+                ForkFile.RESULT.write(Path.of(directory), new Properties());
             }
         }
         System.exit(0); // a benchmark may have left threads running
@@ -61,20 +55,5 @@ public final class BriefRunMain {
             Files.writeString(ForkFile.FAILURE.in(directory), failure);
         }
         return failure.isEmpty();
-    }
-
-    private static final class RecordingLoader extends URLClassLoader {
-        private final Queue<String> classes = new ConcurrentLinkedQueue<>();
-
-        RecordingLoader(final List<URL> classPath) {
-            super(classPath.toArray(new URL[0]), ClassLoader.getPlatformClassLoader());
-        }
-
-        @Override
-        protected Class<?> findClass(final String name) throws ClassNotFoundException {
-            final Class<?> type = super.findClass(name);
-            classes.add(name);
-            return type;
-        }
     }
 }

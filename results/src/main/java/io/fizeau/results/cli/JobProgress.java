@@ -28,7 +28,7 @@ final class JobProgress {
                     out,
                     summary
                             + (unfinishedCount > 0 ? ", " + unfinishedCount + " running or ended early" : "")
-                            + (missing.isEmpty() ? "" : "; missing: " + missing));
+                            + (missing.isEmpty() ? "" : "; missing: part " + missing));
             jobStates(parts.jobIds()).forEach(line -> ConsoleMessages.print(out, "job       " + line));
         }
     }

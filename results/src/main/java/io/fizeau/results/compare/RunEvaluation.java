@@ -1,6 +1,7 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
@@ -285,7 +286,8 @@ public final class RunEvaluation {
         }
         run.manifest().unmeasuredBenchmarks().forEach(gate::addUnmeasured);
         if (!run.manifest().complete()) {
-            gate.addDoubt("the run is incomplete");
+            gate.addDoubt(Document.joinNonEmpty(
+                    ": ", "the run is incomplete", run.manifest().incompleteReason()));
         }
         for (final Scenario scenario : scenarios) {
             for (final ScenarioMember member : scenario.members()) {

@@ -16,6 +16,7 @@ public final class NumberFormats {
     private static final double MIN_DISPLAYED_RATIO = 0.001;
     private static final int MAX_DISPLAYED_VALUE = 999;
     private static final long MAX_DISPLAYED_SECONDS = 120;
+    private static final int MIN_DISPLAYED_HOURS = 5;
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;
     /** The time units in ascending order, each 1000 times the previous one. */
@@ -52,9 +53,12 @@ public final class NumberFormats {
                         : duration(ns.max()).replace(" ", ""));
     }
 
-    /** Formats the expected or elapsed time of a run in whole seconds or minutes: {@code 90 s}, {@code 5 min}. */
+    /** Formats the expected or elapsed time of a run in whole seconds, minutes or hours: {@code 90 s}, {@code 5 min}, {@code 9 h}. */
     public static String estimate(final Duration time) {
         final long seconds = Math.max(0, time.toSeconds());
+        if (time.toHours() >= MIN_DISPLAYED_HOURS) {
+            return time.plusMinutes(30).toHours() + " h";
+        }
         return seconds < MAX_DISPLAYED_SECONDS ? seconds + " s" : (seconds + 30) / 60 + " min";
     }
 

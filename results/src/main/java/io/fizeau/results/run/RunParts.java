@@ -205,7 +205,10 @@ public final class RunParts {
                 .ifPresent(stopping -> merged.set("stopping", stopping));
         for (final List<JsonNode> entries : groupElements(manifests, VARIANTS, "name")) {
             if (fieldValues(entries, "codeHash").distinct().count() > 1) {
-                merged.put("complete", false).put("incompleteReason", "the parts have different jars or baselines");
+                merged.put("complete", false)
+                        .put(
+                                "incompleteReason",
+                                "the parts have different jars or baselines; give every job the same ones");
             }
         }
         if (manifests.stream()

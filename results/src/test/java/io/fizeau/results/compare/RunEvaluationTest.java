@@ -217,7 +217,7 @@ class RunEvaluationTest {
         assertThat(evaluate("").gate().lines())
                 .contains(
                         "Undecided: new (Throughput, 32 B, tcp-nio): not measured.",
-                        "Undecided: the run is incomplete.");
+                        "Undecided: the run is incomplete: interrupted.");
     }
 
     @Test

@@ -131,7 +131,9 @@ public final class Experiment {
                 switch (kind) {
                     case JAR -> "does not apply to a jar";
                     case SWEEP -> "does not apply to a sweep";
-                    case SUITES -> "has no effect without a " + (key.appliesTo(ExperimentKind.JAR) ? "JAR" : "sweep");
+                    case SUITES ->
+                        "has no effect without a "
+                                + (key.appliesTo(ExperimentKind.JAR) ? "JAR: use 'fizeau run JAR ...'" : "sweep");
                 });
     }
 

@@ -470,7 +470,7 @@ public final class ExperimentKeys {
             OptionGroup.SCHEDULE,
             ValueType.FLAG,
             "",
-            "run each benchmark of JAR briefly, and measure only those that load a class or name a file that differs (test impact analysis)");
+            "run each benchmark of JAR briefly, and measure only those that load a changed class or reference a changed file (test impact analysis)");
 
     public static final ExperimentKey<String> BUILD_COMMAND = register(
             "buildCommand",

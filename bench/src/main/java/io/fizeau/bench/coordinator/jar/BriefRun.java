@@ -7,7 +7,7 @@ import java.util.Set;
  * What one side's brief run of a benchmark has shown. Immutable.
  *
  * @param loadedClasses the binary names of the classes that were loaded while it ran.
- * @param inheritedClasses those that earlier benchmarks in its JVM have loaded for all, such as the JDK's. It may have used them too.
+ * @param inheritedClasses those that earlier benchmarks in its JVM have loaded. It may have used them too.
  * @param failure why it did not finish; empty if it did.
  */
 record BriefRun(Set<String> loadedClasses, Set<String> inheritedClasses, String failure) {

@@ -16,6 +16,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 
 /** Runs benchmarks briefly with {@link BriefRunMain}, to learn which classes they load. Used by one thread. */
 final class BriefRunner {
@@ -109,11 +110,11 @@ final class BriefRunner {
         return true;
     }
 
-    /** The JVM logs a class of a shared class loader only for the first benchmark that uses it. */
+    /** The JVM logs a class only for the first benchmark that uses it, if it is the JDK's or the JDK keeps it, as it does a provider. */
     private static List<BriefRun> read(final List<String> log, final List<Path> directories, final String exitReason)
             throws IOException {
         final List<BriefRun> runs = new ArrayList<>();
-        final Set<String> shared = new HashSet<>();
+        final Set<String> earlier = new HashSet<>();
         int start = 0;
         int end = log.indexOf(BriefRunMain.ENTRY_CLASS);
         for (final Path directory : directories) {
@@ -130,20 +131,11 @@ final class BriefRunner {
                 end++;
             } while (end < log.size() && !log.get(end).equals(BriefRunMain.ENTRY_CLASS));
             final List<String> section = log.subList(Math.min(start, log.size()), Math.min(end, log.size()));
-            final Set<String> own =
-                    new HashSet<>(ForkFile.list(ForkFile.RESULT.read(directory), BriefRunMain.OWN_CLASSES));
-            final Set<String> inherited = Set.copyOf(shared);
-            final Set<String> loaded = new HashSet<>();
-            for (final String name : section) {
-                // The name of a hidden class has a slash, and no class file.
-                if (name.indexOf('/') < 0) {
-                    loaded.add(name);
-                    if (!own.remove(name)) {
-                        shared.add(name);
-                    }
-                }
-            }
-            runs.add(new BriefRun(loaded, inherited, ""));
+            // The name of a hidden class has a slash, and no class file.
+            final Set<String> loaded =
+                    section.stream().filter(name -> name.indexOf('/') < 0).collect(Collectors.toSet());
+            runs.add(new BriefRun(loaded, Set.copyOf(earlier), ""));
+            earlier.addAll(loaded);
             start = end;
         }
         return runs;

@@ -90,7 +90,11 @@ final class CodeDifference {
         return files.namedByOptions(options)
                 .map(file -> "a JVM option may refer to " + file + ", which differs")
                 .or(() -> files.namedBy(fork.benchmark().params().values())
-                        .map(file -> "a parameter may refer to " + file + ", which differs"));
+                        .map(file -> "a parameter may refer to " + file + ", which differs"))
+                .or(() -> Optional.of("a Java agent could load or read other files of its tree")
+                        .filter(any -> forks.stream()
+                                        .anyMatch(side -> side.variant().tree().isPresent())
+                                && options.stream().anyMatch(option -> option.contains("-javaagent:"))));
     }
 
     /**

@@ -122,7 +122,9 @@ final class FileDifference {
     private Optional<String> find(final Collection<String> texts, final Predicate<Path> mayNameDirectory) {
         return texts.stream()
                 .filter(any -> !files.isEmpty())
-                .flatMap(text -> Stream.concat(Stream.of(text), SEPARATOR.splitAsStream(text)))
+                .flatMap(text -> Stream.concat(
+                        Stream.of(text, text.substring(text.indexOf('=') + 1)).distinct(),
+                        SEPARATOR.splitAsStream(text)))
                 .filter(word -> !word.isEmpty())
                 .flatMap(word -> Stream.of(
                                 filesOnPath(word),
@@ -135,7 +137,7 @@ final class FileDifference {
 
     /** Returns the file itself, and the symbolic links that lead to it. */
     private Stream<String> filesOnPath(final String word) {
-        return resolve(word).stream()
+        return withTarget(word)
                 .flatMap(path -> Stream.iterate(path, Objects::nonNull, Path::getParent))
                 .map(Path::toString)
                 .filter(files::contains);
@@ -146,7 +148,22 @@ final class FileDifference {
         final String relative = word.replaceFirst("^/", "");
         return Stream.of(word, relative, relative.substring(0, relative.lastIndexOf('/') + 1))
                 .filter(path -> !path.isEmpty())
-                .flatMap(path -> resolve(path).stream());
+                .flatMap(this::withTarget);
+    }
+
+    /** Returns the path that a word names, and the one to which its symbolic links lead. */
+    private Stream<Path> withTarget(final String word) {
+        final Path root = tree.orElseThrow().root();
+        return resolve(word).stream().flatMap(path -> {
+            try {
+                final Path target = root.resolve(path).toRealPath();
+                return target.startsWith(root)
+                        ? Stream.of(path, root.relativize(target)).distinct()
+                        : Stream.of(path);
+            } catch (final IOException e) {
+                return Stream.of(path); // the revision lacks it
+            }
+        });
     }
 
     private Optional<Path> resolve(final String word) {
@@ -175,7 +192,8 @@ final class FileDifference {
     private static boolean isSame(final Path file, final Path other) {
         try {
             if (Files.isDirectory(file)) {
-                return Files.readSymbolicLink(file).equals(Files.readSymbolicLink(other));
+                return Files.isSameFile(file, other)
+                        || Files.readSymbolicLink(file).equals(Files.readSymbolicLink(other));
             }
             return Files.mismatch(file, other) < 0
                     || (file.toString().endsWith(".jar")

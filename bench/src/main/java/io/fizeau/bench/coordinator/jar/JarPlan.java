@@ -100,6 +100,9 @@ public final class JarPlan implements RowPlan {
         });
         validate(experiment, scenarios.size());
         final List<List<PlannedRow>> part = part(scenarios, dispatch);
+        dispatch.part()
+                .ifPresent(own -> notes.add("Part " + own.number() + '/' + own.count() + " has " + part.size() + " of "
+                        + NumberFormats.pluralize(scenarios.size(), "benchmark") + '.'));
         selection.ifPresent(selected -> narrow(part, selected));
         findDistinguishingParams(part);
         slicedRows.retainAll(part.stream().flatMap(List::stream).collect(Collectors.toSet()));

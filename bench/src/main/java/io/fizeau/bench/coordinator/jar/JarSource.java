@@ -25,6 +25,7 @@ import io.fizeau.bench.coordinator.source.ForkProfiler;
 import io.fizeau.bench.coordinator.source.MavenArtifacts;
 import io.fizeau.bench.coordinator.source.PreparedVariant;
 import io.fizeau.bench.coordinator.source.Revision;
+import io.fizeau.bench.coordinator.source.RevisionTree;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.coordinator.source.Testbed;
 import io.fizeau.bench.engine.GracefulShutdown;
@@ -187,7 +188,9 @@ public final class JarSource implements BenchmarkSource {
                 () -> revision.buildClassPath(context.settings().terminal());
         // The build would disturb another measurement.
         final List<Path> code = revision.isBuilt() ? builder.get() : context.withLock(builder);
-        return new JarVariant(variant, code, List.of(), Optional.of(revision.tree()));
+        final RevisionTree tree = revision.tree();
+        Files.createDirectories(tree.workingDirectory()); // the current directory may be untracked
+        return new JarVariant(variant, code, List.of(), Optional.of(tree));
     }
 
     /** Each node of a Slurm job selects among its own benchmarks. */

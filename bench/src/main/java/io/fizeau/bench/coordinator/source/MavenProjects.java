@@ -130,15 +130,26 @@ final class MavenProjects {
      * Maven would take any other library from the local repository.
      */
     List<Path> standaloneModules(final Path outermost, final Path file) {
-        final Set<Project> needed = closure(
-                projectOf(file).orElse(outermost),
-                (project, other) -> project.requirements().contains(other.artifactId()));
+        final Set<Project> needed = withRequirements(projectOf(file).orElse(outermost));
         // An aggregator would add its modules a second time. Its children find it by their relative path.
         needed.removeIf(project -> project.isAggregate() && !project.modules().isEmpty());
         return closure(outermost, (project, other) -> project.modules().contains(other.directory()))
                         .containsAll(needed)
                 ? List.of()
                 : needed.stream().map(Project::directory).toList();
+    }
+
+    /** Returns the directories of the tree's libraries on which the project of a file depends. */
+    List<Path> libraries(final Path file) {
+        return projectOf(file).stream()
+                .flatMap(start -> withRequirements(start).stream().skip(1))
+                .filter(project -> !project.isAggregate())
+                .map(Project::directory)
+                .toList();
+    }
+
+    private Set<Project> withRequirements(final Path start) {
+        return closure(start, (project, other) -> project.requirements().contains(other.artifactId()));
     }
 
     private Set<Project> closure(final Path start, final BiPredicate<Project, Project> includes) {

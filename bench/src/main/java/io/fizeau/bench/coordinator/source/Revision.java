@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -94,19 +95,30 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
      * @throws TransportException if the revision or the repository does not exist.
      */
     public static Revision ofJar(final String name, final ClassPath code, final String command, final Path cache) {
-        final Path root = code.paths().stream()
-                .map(Revision::realPath)
-                .flatMap(path -> Stream.iterate(path, Objects::nonNull, Path::getParent))
-                .filter(path -> Files.exists(path.resolve(".git")))
-                .findFirst()
+        final List<Path> roots =
+                code.paths().stream().flatMap(path -> rootOf(path).stream()).toList();
+        // A submodule is part of the revision of the repository that contains it.
+        final Path root = roots.stream()
+                .filter(inner -> roots.stream().noneMatch(outer -> !outer.equals(inner) && inner.startsWith(outer)))
+                .max(Comparator.comparing(path -> realPath(Path.of("")).startsWith(path)))
                 .orElseThrow(() -> ExternalBuild.unusableBuildError(
                         name, "is neither a file nor a revision: " + code + " is not in a git working tree"));
         final String commit = commit(name, root);
         final ClassPath relativeCode =
                 code.map(path -> RevisionTree.within(root, path).orElseGet(() -> realPath(path)));
-        final String buildHash = Integer.toHexString(Objects.hash(relativeCode.toString(), command));
+        final String buildHash =
+                Integer.toHexString(Objects.hash(String.valueOf(root.getFileName()), relativeCode.toString(), command));
         return new Revision(
                 name, commit, root, relativeCode, command, realPath(cache).resolve(commit + '-' + buildHash));
+    }
+
+    /** Returns the working tree that has a file, or else a link to it. */
+    private static Optional<Path> rootOf(final Path file) {
+        return Stream.of(realPath(file), file.toAbsolutePath().normalize())
+                .flatMap(path -> Stream.iterate(path, Objects::nonNull, Path::getParent))
+                .filter(path -> Files.exists(path.resolve(".git")))
+                .findFirst()
+                .map(Revision::realPath);
     }
 
     /** Also accepts a wildcard, which is no file. */
@@ -211,12 +223,20 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
             final Path clone,
             final String hash)
             throws IOException, InterruptedException {
+        // A partial clone fetches the files that it lacks only for itself, when it reads them.
+        run(workspace, terminal, git(repository, "diff-tree", "-r", "--shortstat", "HEAD", hash));
         run(workspace, terminal, git(repository, "clone", "-q", "--shared", "--no-checkout", ".", clone.toString()));
         if (Files.exists(clone.resolve(".git/shallow"))) {
             // The clone of a shallow repository shares no objects, and has only those of its local branches.
             run(workspace, terminal, git(clone, "fetch", "-q", "--depth=1", "origin", hash));
         }
         run(workspace, terminal, git(clone, "checkout", "-q", "--detach", hash));
+        final Optional<String> missing =
+                GitCommand.run(clone, "ls-files", "--deleted").lines().findFirst();
+        if (missing.isPresent()) {
+            throw new IOException(
+                    "the repository lacks the content of " + missing.get() + ": clone it without --filter");
+        }
         for (final MatchResult submodule : SUBMODULE
                 .matcher(GitCommand.run(clone, "ls-files", "--stage", "-z"))
                 .results()
@@ -305,6 +325,8 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         final Path trash = ScratchDirectory.create(workspace.root(), "git");
         Files.move(clone.resolve(".git"), trash.resolve(".git"));
         ScratchDirectory.delete(trash);
+        // Code that searches the parents for its project's root must not reach the working tree.
+        Files.createDirectory(clone.resolve(".git"));
         final List<Path> entries = builtEntries(clone);
         for (final Path entry : entries) {
             if (!entry.startsWith(directory)) {
@@ -312,7 +334,6 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
             }
         }
         requireOwnClasses(entries, clone, projects);
-        Files.createDirectories(tree().workingDirectory());
         workspace.keep();
         return entries;
     }
@@ -337,7 +358,7 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
             candidate = List.of(); // the caller reports it
         }
         final Optional<Path> source = new ForeignClasses(tree())
-                .findSource(entries, candidate)
+                .findSource(entries, candidate, projects.libraries(clone.resolve(firstOwnPath())))
                 .or(() -> ForeignClasses.findReplacedJar(
                         entries, projects.installedJars(MavenProjects.localRepository())));
         if (source.isPresent()) {

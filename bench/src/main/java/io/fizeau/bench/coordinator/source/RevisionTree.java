@@ -53,7 +53,7 @@ public record RevisionTree(Path root, Path workingTree, String commit, String bu
         return Optional.empty();
     }
 
-    /** Replaces each absolute path in a JVM option, a parameter or an environment variable by its counterpart in this tree, if that exists. */
+    /** Replaces each absolute path in a JVM option, a parameter or an environment variable by its counterpart in this tree, if either exists. */
     public String relocate(final String text) {
         final StringBuilder result = new StringBuilder();
         final Matcher start = Pattern.compile(Pattern.quote(workingTree.toString()) + "|(?<![^\\s:=,;\"'@])/")
@@ -78,7 +78,12 @@ public record RevisionTree(Path root, Path workingTree, String commit, String bu
 
     private Optional<Path> counterpart(final String path) {
         try {
-            return within(workingTree, Path.of(path)).map(root::resolve).filter(Files::exists);
+            // A tool may keep its cache in a hidden directory of the working tree.
+            return within(workingTree, Path.of(path))
+                    .filter(file -> Files.exists(root.resolve(file))
+                            || (Files.exists(workingTree.resolve(file))
+                                    && !file.toString().startsWith(".")))
+                    .map(root::resolve);
         } catch (final InvalidPathException | UncheckedIOException e) {
             return Optional.empty();
         }
@@ -110,33 +115,37 @@ public record RevisionTree(Path root, Path workingTree, String commit, String bu
 
     /** Adds to the reason of a fork's failure how to provide a file that only the working tree has, if there is one. Blocks for git. */
     public String explain(final String failure) {
-        final Path here = Revision.realPath(Path.of(""));
         final Stream<Path> named = PATH.matcher(failure)
                 .results()
                 .map(MatchResult::group)
-                .filter(word -> !word.startsWith("/") && new File(word).exists())
-                .map(Path::of);
+                .map(word -> word.replace(root.toString(), workingTree.toString()))
+                .filter(word -> new File(word).exists())
+                .flatMap(word -> within(workingTree, Path.of(word)).stream());
         final Stream<Path> untracked = git("ls-files", "-z", "--others", "--directory", "--no-empty-directory").stream()
                 .flatMap(list -> Stream.of(list.split("\0", -1)))
                 .filter(name -> !name.isEmpty() && !name.matches("(.*/)?(\\..*|results/(runs/)?)"))
-                .map(name -> here.relativize(workingTree.resolve(name)));
+                .map(Path::of);
         return Stream.concat(named, untracked)
-                .filter(file -> !Files.exists(workingDirectory().resolve(file)))
+                .filter(file -> !Files.exists(root.resolve(file)))
+                .map(this::outermostMissing)
+                .filter(file ->
+                        git("ls-files", "--", file.toString()).orElse("").isEmpty())
                 .findFirst()
-                .map(file -> failure + "; " + linkAdvice(here, file))
+                .map(file -> failure + "; " + linkAdvice(file))
                 .orElse(failure);
     }
 
-    private String linkAdvice(final Path here, final Path file) {
-        Path missing = file;
-        while (missing.getParent() != null && !Files.exists(workingDirectory().resolve(missing.getParent()))) {
-            missing = missing.getParent();
-        }
-        return "the baseline's checkout lacks the untracked path " + missing + ": to link it, use --build-command "
+    private Path outermostMissing(final Path file) {
+        final Path parent = file.getParent();
+        return parent == null || Files.exists(root.resolve(parent)) ? file : outermostMissing(parent);
+    }
+
+    private String linkAdvice(final Path missing) {
+        return "the baseline's checkout lacks the untracked path " + missing
+                + ": if your build makes it, the baseline's must too; only if it is input data, link it with --build-command "
                 + ShellCommand.quoted(buildCommand + " && ln -s "
-                        + ShellCommand.quoted(here.resolve(missing).normalize().toString()) + ' '
-                        + ShellCommand.quoted(root.relativize(workingDirectory().resolve(missing))
-                                .toString()));
+                        + ShellCommand.quoted(workingTree.resolve(missing).toString()) + ' '
+                        + ShellCommand.quoted(missing.toString()));
     }
 
     private Optional<String> git(final String... arguments) {

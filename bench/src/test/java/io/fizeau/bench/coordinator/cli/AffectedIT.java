@@ -28,6 +28,18 @@ class AffectedIT {
             @Benchmark public void innocent(Innocent work) { spin(work.ms); }
             @Benchmark public void sliced() { spin(1); }
             @Benchmark public void cached(Cached work) { spin(Cached.ms); }
+            @Benchmark public void registered(Registered work) { spin(work.ms); }
+            @State(Scope.Thread) public static class Registered extends Work {
+                @Param({"1", "2", "3"}) public int size;
+                @Setup public void setUp() {
+                    if (java.security.Security.getProvider("P") == null) {
+                        java.security.Provider provider = new java.security.Provider("P", "1", "") {};
+                        provider.put("work", new java.util.function.LongSupplier() { long any = Changed.ms(); public long getAsLong() { return Changed.ms(); } });
+                        java.security.Security.addProvider(provider);
+                    }
+                    ms = ((java.util.function.LongSupplier) java.security.Security.getProvider("P").get("work")).getAsLong();
+                }
+            }
             @Benchmark public void halting() { Runtime.getRuntime().halt(7); }
             @Benchmark public void systemLoader() { if (Demo.class.getClassLoader() != ClassLoader.getSystemClassLoader()) throw new Error(); }
             @State(Scope.Thread) public static class Cached {
@@ -126,8 +138,8 @@ class AffectedIT {
 
         assertThat(plan)
                 .contains(
-                        "6 benchmarks, 4 rounds",
-                        "Affected: Demo.cached kind=b, Demo.loaded: the class demo.Changed differs",
+                        "9 benchmarks, 4 rounds",
+                        "Demo.cached kind=b, Demo.loaded, Demo.registered size=1, Demo.registered size=2, Demo.registered size=3: the class demo.Changed differs",
                         "Affected: Demo.reflection: the class demo.Added differs",
                         "Affected: Demo.classFile: demo.Demo$ClassFile could read class files",
                         "Affected: Demo.process: a child process",
@@ -185,7 +197,7 @@ class AffectedIT {
         run(candidate, "--affected --part 0/2 --out " + runs, "cached", ExitStatus.OK);
         assertThat(DryRun.execute(home, show)).satisfies(early -> {
             assertThat(early.status()).isEqualTo(ExitStatus.INVALID);
-            assertThat(early.out()).contains("missing: 1");
+            assertThat(early.out()).contains("missing: part 1");
         });
         run(candidate, "--affected --part 0/2 --out " + runs, "cached", ExitStatus.BAD_INPUT);
         assertThat(run(candidate, "--affected --part 1/2 --out " + runs, "cached", ExitStatus.FAILED))

@@ -32,6 +32,10 @@ class RevisionRunIT {
             @Benchmark @Fork(jvmArgsAppend = "-Ddir=target/built") public void built(Built work) { spin(work.ms); }
             @Benchmark public void absolute(Built work) { spin(work.ms); }
             @Benchmark public void data(Data work) { spin(work.ms); }
+            @interface Input { String value(); }
+            @Input("conf/work") public static class Annotated {}
+            @Benchmark public Object annotated() { return new Annotated(); }
+            @Benchmark @Fork(jvmArgsAppend = "-Ddir=my link") public void linked() {}
             @Benchmark public Object innocent() { return java.util.List.of("target", "src", "README.md", "pom.xml"); }
             """;
 
@@ -71,10 +75,20 @@ class RevisionRunIT {
     @Test
     @Tag("ci")
     void shouldSelectTheBenchmarksThatNameADifferingFile() throws Exception {
+        Files.createSymbolicLink(repository.resolve("my link"), Path.of("conf"));
+        commit("1");
         commit("10");
 
-        assertThat(run(ExitStatus.OK, "HEAD~1", "--affected", "--dry-run", "--", "tracked", "built", "innocent"))
+        assertThat(run(
+                        ExitStatus.OK,
+                        "HEAD~1",
+                        "--affected",
+                        "--dry-run",
+                        "--",
+                        "tracked|built|innocent|annotated|linked"))
                 .contains(
+                        "Affected: Demo.annotated: demo.Demo$Annotated may read conf/work",
+                        "Affected: Demo.linked: a JVM option may refer to conf/work",
                         "Affected: Demo.built: a JVM option may refer to target/built/copy, which differs",
                         "Affected: Demo.tracked: demo.Demo$Tracked may read conf/work, which differs",
                         "Not measured: Demo.innocent");

@@ -323,6 +323,75 @@ class RevisionTest {
     }
 
     @Test
+    void shouldNotLetTheRevisionReachAFileThatOnlyTheWorkingTreeHas() throws Exception {
+        Revision revision = Revision.ofJar("HEAD", ClassPath.parse("bench").map(tree::resolve), "true", cache);
+        revision.buildClassPath(terminal);
+        commit("new", "tracked", "");
+        Path library = Files.createDirectory(tree.resolve("native"));
+        RevisionTree own = revision.tree();
+
+        assertThat(own.relocate(library.toString()))
+                .isEqualTo(own.root().resolve("native").toString());
+        assertThat(own.explain("no " + own.root().resolve("native"))).contains("untracked path native");
+        assertThat(own.explain("no " + own.root().resolve("tracked"))).doesNotContain("ln -s");
+        assertThat(own.root().resolve(".git")).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldCompareTheRepositoryThatContainsASubmoduleOrALink() throws Exception {
+        GitCommand.run(Files.createDirectory(tree.resolve("dep")), "init", "-q");
+        Files.createSymbolicLink(tree.resolve("out"), Files.createDirectory(directory.resolve("elsewhere")));
+
+        for (String code : List.of("dep/classes:classes", "out/classes")) {
+            assertThat(Revision.ofJar("HEAD", ClassPath.parse(code).map(tree::resolve), "true", cache)
+                            .root())
+                    .isEqualTo(tree.toRealPath());
+        }
+    }
+
+    @Test
+    void shouldCheckOutAllFilesOfARevisionInAPartialClone() throws Exception {
+        commit("old", "source", "old");
+        commit("new", "source", "new");
+        git("config", "uploadpack.allowFilter", "true");
+        Path partial = directory.resolve("partial");
+        git("clone", "-q", "--filter=blob:none", tree.toUri().toString(), partial.toString());
+
+        Revision revision = Revision.ofJar("HEAD~1", ClassPath.parse("bench").map(partial::resolve), "true", cache);
+        revision.buildClassPath(terminal);
+
+        assertThat(revision.tree().root().resolve("source")).hasContent("old");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"old, new, true", "new, new, false", "old, old, false"})
+    void shouldRejectARelocatedClassOfTheCandidate(String compiled, String shaded, boolean isRejected)
+            throws Exception {
+        String source = "lib/src/main/java/l/Lib.java";
+        Files.createDirectories(tree.resolve(source).getParent());
+        Files.writeString(tree.resolve("lib/pom.xml"), "<project><artifactId>lib</artifactId></project>");
+        Files.writeString(
+                tree.resolve("bench/pom.xml"),
+                "<project><dependencies><dependency><artifactId>lib</artifactId></dependency></dependencies></project>");
+        commit("library", source, "old");
+        Files.writeString(tree.resolve(source), "new");
+        String build = "mkdir -p lib/out/l bench/out/x; echo %s > lib/out/l/Lib.class; echo %s > bench/out/x/Lib.class";
+        new ProcessBuilder("sh", "-c", build.formatted("new", "new"))
+                .directory(tree.toFile())
+                .start()
+                .waitFor();
+        Revision revision = Revision.ofJar(
+                "HEAD", ClassPath.parse("bench/out").map(tree::resolve), build.formatted(compiled, shaded), cache);
+
+        if (isRejected) {
+            assertThatThrownBy(() -> revision.buildClassPath(terminal))
+                    .hasMessageContainingAll(source + " from another build", "lib/pom.xml install");
+        } else {
+            assertThat(revision.buildClassPath(terminal)).hasSize(1);
+        }
+    }
+
+    @Test
     void shouldNotCountTheResultsAsALocalChange() throws Exception {
         Revision revision = Revision.ofJar("HEAD", ClassPath.parse("bench").map(tree::resolve), "true", cache);
         revision.buildClassPath(terminal);
