@@ -11,4 +11,4 @@ perSuite:
     sizes: 64@99.5%+128KiB/64@0.5%
     rates: 400
     impair: delay=10ms:rate=10mbit:queue=32k
-    jmh: -p connections=1,per-size
+    jmh: -r 20s -p connections=1,per-size

@@ -101,8 +101,11 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
      */
     @Setup(Level.Trial)
     public void open(final BenchmarkParams params) {
-        final Workload messages = Workload.ofParams(workload, payload);
-        final OpenLoopParams openLoopParams = OpenLoopParams.parse(rate, arrivals, 1, clientThreads, deadline, seed)
+        // A few close arrivals of large messages make the tail. One sample in all rounds would hide its variance.
+        final int round = BenchProperties.round();
+        final Workload messages = Workload.ofParams(workload, payload).inRound(round);
+        final OpenLoopParams openLoopParams = OpenLoopParams.parse(
+                        rate, arrivals, 1, clientThreads, deadline, seed + round)
                 .withConnections(connections, messages);
         final TrialSettings settings = settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes)
                 .withServiceTime(service)

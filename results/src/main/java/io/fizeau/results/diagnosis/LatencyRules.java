@@ -155,11 +155,13 @@ final class LatencyRules {
     /** The mean is over packets, so a few large messages can raise it far above what the median message meets. */
     private static Optional<Diagnosis> linkQueue(final Evidence row) {
         final double queueNs = row.get(Counter.QUEUE_DELAY);
+        // A link that is seldom busy has no queue. A trace makes a single packet wait for its delivery opportunity.
+        final boolean isSeldomBusy = row.get(Counter.LINK_UTILIZATION) < CommonRules.MAX_UNQUEUED_LINK_UTILIZATION;
         return Diagnosis.when(
                 queueNs > row.sum(TRANSMISSION_TIME)
                         && dominates(row, row.sum(RTT) + queueNs)
                         && row.get(MEDIAN_LATENCY) >= CommonRules.DOMINANT_LATENCY_FRACTION * queueNs,
-                Bottleneck.LINK_QUEUE,
+                isSeldomBusy ? Bottleneck.LINK_RATE : Bottleneck.LINK_QUEUE,
                 "packets spend a mean of " + row.text(Counter.QUEUE_DELAY) + " in the link's queues, of a p50 of "
                         + row.text(MEDIAN_LATENCY));
     }

@@ -107,12 +107,17 @@ final class TailRules {
                 + (isServer ? "server" : "client") + ", up to " + NumberFormats.duration((double) pauses.getMax());
     }
 
-    /** A large message also overflows a short queue. But without random loss, that adds little to its serialisation. */
+    /**
+     * A message waits for a large one, or only for that part which is in the link's queue, if it has another connection. A large
+     * message also overflows a short queue. But without random loss, that adds little to its serialisation.
+     */
     private static Optional<Diagnosis> largeMessages(final Evidence row) {
         final double transmissionNs = row.get(Counter.MAX_TRANSMISSION_TIME);
+        final boolean isQueuedOftenEnough = row.get(Counter.LINK_UTILIZATION) * row.get(Counter.QUEUE_DELAY)
+                >= row.tail().fraction() * excessNs(row);
         return Diagnosis.when(
                 transmissionNs >= longDelayNs(row)
-                        && excessNs(row) >= DOMINANT_LATENCY_FRACTION * transmissionNs
+                        && (excessNs(row) >= DOMINANT_LATENCY_FRACTION * transmissionNs || isQueuedOftenEnough)
                         && row.get(Counter.LINK_UTILIZATION) >= row.tail().fraction()
                         && row.sum(Counter.LINK_DROPS) == 0,
                 Bottleneck.LINK_RATE,

@@ -72,7 +72,7 @@ final class CapacitySection {
                             name,
                             colour,
                             SeriesKind.MEASURED,
-                            points(samples, (sample, ms) -> NS_PER_US * sample.queueDelayUs() / sample.packets()))
+                            points(samples, (sample, ms) -> NS_PER_US * sample.queueDelaySumUs() / sample.packets()))
                     .inRow(row));
         }
         final ChartAxis time = new ChartAxis("time (s)", AxisUnit.NUMBER, AxisScale.LINEAR);
@@ -80,7 +80,7 @@ final class CapacitySection {
                                 "capacity",
                                 scenario.fullTitle() + ": goodput over time.",
                                 "The forks of round " + (round + 1)
-                                        + ", which had the same capacity. The capacity includes headers. Goodput exceeds it when head-of-line blocking ends.",
+                                        + ", which had the same capacity. The capacity includes headers. Goodput can briefly exceed it when a retransmission releases buffered data.",
                                 time,
                                 new ChartAxis("goodput", AxisUnit.MBIT, AxisScale.LINEAR),
                                 List.of(),

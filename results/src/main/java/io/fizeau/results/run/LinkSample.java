@@ -10,18 +10,18 @@ import java.util.stream.Stream;
  * @param capacityBytes what the link could have carried, with headers.
  * @param payloadBytes what the server received in order.
  * @param packets the packets that left the link.
- * @param queueDelayUs the sum of their times in the bottleneck.
+ * @param queueDelaySumUs the sum of their times in the bottleneck.
  */
-public record LinkSample(long endMs, long capacityBytes, long payloadBytes, long packets, long queueDelayUs) {
+public record LinkSample(long endMs, long capacityBytes, long payloadBytes, long packets, long queueDelaySumUs) {
     /** The end of the file's name. */
     public static final String FILE_SUFFIX = "link.csv";
 
     /** The first line of the file. */
-    public static final String CSV_HEADER = "endMs,capacityBytes,payloadBytes,packets,queueDelayUs";
+    public static final String CSV_HEADER = "endMs,capacityBytes,payloadBytes,packets,queueDelaySumUs";
 
     /** Returns the line, without its terminator. */
     public String csvLine() {
-        return endMs + "," + capacityBytes + ',' + payloadBytes + ',' + packets + ',' + queueDelayUs;
+        return endMs + "," + capacityBytes + ',' + payloadBytes + ',' + packets + ',' + queueDelaySumUs;
     }
 
     /** Returns this interval together with the next one. */
@@ -31,7 +31,7 @@ public record LinkSample(long endMs, long capacityBytes, long payloadBytes, long
                 capacityBytes + next.capacityBytes,
                 payloadBytes + next.payloadBytes,
                 packets + next.packets,
-                queueDelayUs + next.queueDelayUs);
+                queueDelaySumUs + next.queueDelaySumUs);
     }
 
     static LinkSample parse(final String line) throws CorruptLogException {

@@ -27,6 +27,9 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** The property with the time by which an open loop prolongs its last warm-up iteration. */
     public static final String WINDOW_OFFSET_MS_PROPERTY = "fizeau.windowOffsetMs";
 
+    /** The property with the zero-based round of a fork, from which an open loop draws its sizes and arrivals. */
+    public static final String ROUND_PROPERTY = "fizeau.round";
+
     /** The property with the path of the emulated link's control socket. */
     public static final String LINK_PROPERTY = LinkControlServer.PROPERTY;
 
@@ -59,6 +62,11 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** Returns the time by which an open loop in this fork prolongs its last warm-up iteration. */
     public static Duration windowOffset() {
         return Duration.ofMillis(Long.getLong(WINDOW_OFFSET_MS_PROPERTY, 0));
+    }
+
+    /** Returns the zero-based round of this fork; 0 if the run has no rounds. */
+    public static int round() {
+        return Integer.getInteger(ROUND_PROPERTY, 0);
     }
 
     /** Returns the text of {@link #PATH_PROPERTY}; empty if the path is unknown or emulated. */

@@ -117,6 +117,11 @@ public final class SizeDistribution implements MessageSizes {
         return bounds;
     }
 
+    @Override
+    public SizeDistribution inRound(final int round) {
+        return new SizeDistribution(List.of(components), seed + round);
+    }
+
     private Component component(final long sequence) {
         final double uniform = uniform(sequence, COMPONENT_DRAW);
         int index = 0;

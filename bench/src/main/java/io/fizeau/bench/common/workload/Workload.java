@@ -47,6 +47,11 @@ public record Workload(Optional<MessageSizes> sizes, Optional<SamplePayload> sam
                 : SizeDistribution.parse(sizes);
     }
 
+    /** Returns a copy with the sizes of a zero-based round; see {@link MessageSizes#inRound}. */
+    public Workload inRound(final int round) {
+        return new Workload(sizes.map(messageSizes -> messageSizes.inRound(round)), samples);
+    }
+
     /** Returns the trace, if the workload replays one. */
     public Optional<ReplayTrace> trace() {
         return sizes.filter(ReplayTrace.class::isInstance).map(ReplayTrace.class::cast);

@@ -73,6 +73,7 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
                 "",
                 BenchmarkEntries.installed());
         ForkJvm.checkProfilers(commandLine.options());
+        final LinkRequirements links = new LinkRequirements(plan.rows(), false);
         for (final PlannedRow row : plan.rows()) {
             final List<String> jvmArgs = launch.jvmArgs(row.benchmark());
             // With a debugger, the trial start would wait for it.
@@ -81,8 +82,11 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
                     jvmArgs.stream().filter(option -> !option.contains("jdwp")).toList());
             final BenchmarkListEntry entry =
                     Objects.requireNonNull(BenchmarkEntries.installed().get(row.benchmark()));
+            final boolean hasChangingRate =
+                    !links.impairment(row).changingRates().isEmpty();
             for (final Mode mode : modes.isEmpty() ? List.of(entry.getMode()) : modes) {
-                final ChainedOptionsBuilder options = iterations(commandLine.shared(), entry, plan.jmh(row))
+                final ChainedOptionsBuilder options = iterations(
+                                commandLine.shared(), entry, plan.jmh(row), hasChangingRate)
                         .include('^' + Pattern.quote(row.benchmark()) + '$')
                         .mode(mode)
                         .jvmArgsPrepend(prependedJvmArgs(plan, row, launch.java()))
@@ -101,17 +105,17 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
                 row.params().forEach(options::param);
                 addProfilers(options, commandLine.options());
                 rows.add(new JmhRow(
-                        row,
-                        options.build(),
-                        new LinkRequirements(plan.rows(), false).usesLink(row),
-                        plan.jmh(row).priming()));
+                        row, options.build(), links.usesLink(row), plan.jmh(row).priming()));
             }
         }
         return rows;
     }
 
     private static ChainedOptionsBuilder iterations(
-            final Options user, final BenchmarkListEntry entry, final JmhArguments planned) {
+            final Options user,
+            final BenchmarkListEntry entry,
+            final JmhArguments planned,
+            final boolean hasChangingRate) {
         final IterationTimes minTimes = planned.minTimes();
         final int warmUpCount =
                 user.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS));
@@ -129,8 +133,12 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
                                 entry.getWarmupTime().orElse(Defaults.WARMUP_TIME),
                                 Collections.max(List.of(minTimes.warmUp(), primedWarmUp)))))
                 .measurementTime(user.getMeasurementTime()
-                        .orElse(JmhArguments.atLeast(
-                                entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME), minTimes.measurement())));
+                        .orElse(
+                                hasChangingRate
+                                        ? planned.options().getMeasurementTime().get()
+                                        : JmhArguments.atLeast(
+                                                entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME),
+                                                minTimes.measurement())));
     }
 
     private static String[] prependedJvmArgs(final SuitePlan plan, final PlannedRow row, final String java) {

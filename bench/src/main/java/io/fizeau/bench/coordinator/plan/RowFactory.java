@@ -34,6 +34,7 @@ import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.impair.Impairment;
+import io.fizeau.transports.link.impair.ImpairmentFeature;
 import io.fizeau.transports.multicast.MulticastOptions;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -291,7 +292,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                 .suite()
                 .unmetRequirement(transport)
                 .or(() -> unmetOrder(benchmark, transport))
-                .or(() -> hasRandomLoss(benchmark)
+                .or(() -> dropsSingleMessages(benchmark)
                         ? benchmark.suite().unmetRequirementUnderLoss(transport).map(text -> text + " on a lossy link")
                         : Optional.empty());
         return sendsRequests
@@ -312,9 +313,12 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                         : transport.inOrderedMode().orElse(transport));
     }
 
-    private boolean hasRandomLoss(final SelectedBenchmark benchmark) {
+    /** Returns whether a link may drop a message although no other is in flight. */
+    private boolean dropsSingleMessages(final SelectedBenchmark benchmark) {
         return linkParams(benchmark).stream()
-                .anyMatch(link -> TrialImpairment.of(link, Impairment.NONE).hasRandomLoss());
+                .map(link -> TrialImpairment.of(link, Impairment.NONE))
+                .anyMatch(link -> link.hasRandomLoss()
+                        || ImpairmentFeature.of(link.impairment()).contains(ImpairmentFeature.POLICER));
     }
 
     private boolean hasPrivateNetwork(final ConfiguredTransport transport) {

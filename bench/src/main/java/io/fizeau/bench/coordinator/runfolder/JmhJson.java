@@ -220,6 +220,7 @@ public final class JmhJson {
                         && !argument.startsWith("-D" + BenchProperties.REPLAY_PROPERTY + '=')
                         && !argument.startsWith("-D" + BenchProperties.PAYLOAD_PROPERTY + '=')
                         && !argument.startsWith("-D" + BenchProperties.WINDOW_OFFSET_MS_PROPERTY + '=')
+                        && !argument.startsWith("-D" + BenchProperties.ROUND_PROPERTY + '=')
                         && !argument.startsWith("-D" + BenchProperties.SECRETS_PROPERTY + '=')
                         && !argument.startsWith(LINK_RESET_OPTION)
                         && !argument.startsWith(SHUTDOWN_OPTION)

@@ -137,7 +137,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 runShared(List.of(row), any -> index, round).get(row));
     }
 
-    /** Repeats the fork if the run was suspended meanwhile. The round determines a link's seed and the window offset. */
+    /** Repeats the fork if the run was suspended meanwhile. The round determines the seeds and the window offset. */
     @Override
     public Map<PlannedRow, ForkOutcome> runShared(
             final List<PlannedRow> rows, final ToIntFunction<PlannedRow> indexOf, final int round) {
@@ -445,6 +445,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         final Duration offset = windowOffsets(row).inRound(round);
         if (!offset.isZero()) {
             arguments.add("-D" + BenchProperties.WINDOW_OFFSET_MS_PROPERTY + '=' + offset.toMillis());
+        }
+        if (round > 0) {
+            arguments.add("-D" + BenchProperties.ROUND_PROPERTY + '=' + round);
         }
         arguments.addAll(SHORT_SHUTDOWN);
         arguments.addAll(launch.workloadArgs());

@@ -4,7 +4,7 @@ import io.fizeau.bench.protocol.LoadSettings;
 import java.util.function.LongToIntFunction;
 import java.util.stream.LongStream;
 
-/** The least that some messages put on the wire in each direction, with the headers of Ethernet, IP and UDP. Immutable. */
+/** What some messages put on the wire in each direction, in packets of their own, with the headers of Ethernet, IP and UDP. Immutable. */
 public record OfferedBits(double requests, double responses) {
     private static final int HEADER_BYTES = 42;
     private static final int PAYLOAD_BYTES = 1472;
@@ -16,6 +16,12 @@ public record OfferedBits(double requests, double responses) {
                 .map(sizes -> new OfferedBits(sum(count, sizes::requestBytes), sum(count, sizes::responseBytes)))
                 .orElseGet(() ->
                         new OfferedBits(count * bits(settings.messageBytes()), count * bits(settings.messageBytes())));
+    }
+
+    /** Returns a lower bound for a transport that puts several of so many messages into one packet. */
+    public OfferedBits coalesced(final long count) {
+        final double headerBits = (double) count * HEADER_BYTES * Byte.SIZE;
+        return new OfferedBits(requests - headerBits, responses - headerBits);
     }
 
     private static double sum(final long count, final LongToIntFunction bytes) {

@@ -152,6 +152,14 @@ class BenchmarksMainTest {
         assertThat(firstRow(arguments).getTimeUnit().get()).isEqualTo(unit);
     }
 
+    @Test
+    void shouldMeasureWholePeriodsOfAChangingRate() throws CommandLineOptionException {
+        Options row = firstRow("throughput -p transport=tcp-nio -p impair=delay=2ms:rate=10mbit/1s;0bit/6s");
+
+        assertThat(row.getMeasurementTime().get().convertTo(TimeUnit.MILLISECONDS) % 7_000)
+                .isZero();
+    }
+
     private static Options firstRow(String arguments) throws CommandLineOptionException {
         return JmhRow.of(selection(arguments).plans().get(0), JmhCommandLine.parse(List.of(arguments.split(" "))))
                 .get(0)

@@ -1,5 +1,6 @@
 package io.fizeau.transports.link.impair;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,10 +44,14 @@ final class BottleneckQueue {
     private int lastLength;
     private long departedBytes;
 
-    BottleneckQueue(final RateLimit limit, final int maxPackets, final Listener listener) {
+    BottleneckQueue(final RateLimit limit, final int maxPackets, final long seed, final Listener listener) {
         this.limit = limit;
         this.listener = listener;
-        this.codel = limit.codel().map(Codel::new).orElse(null);
+        final long frameNs = TimeUnit.SECONDS.toNanos((long) Byte.SIZE * RateSchedule.FRAME_BYTES)
+                / limit.rate().meanBitsPerSecond();
+        this.codel = limit.codel()
+                .map(settings -> new Codel(settings, frameNs, seed))
+                .orElse(null);
         this.schedule = limit.rate();
         this.slots = new int[maxPackets];
         this.lengths = new int[maxPackets];

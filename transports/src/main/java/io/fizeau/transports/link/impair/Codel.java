@@ -1,12 +1,24 @@
 package io.fizeau.transports.link.impair;
 
-/** The drop decisions of CoDel (RFC 8289, section 5), one for each packet that reaches the head of a queue. Not thread-safe. */
+/**
+ * The drop decisions of CoDel (RFC 8289, section 5), one for each packet that reaches the head of a queue. Not thread-safe.
+ *
+ * <p>In exact time, an interval is a fixed number of packets. Each cycle of a TCP flow would then lose the packet at the same position,
+ * and another flow all or none of its share (Floyd and Jacobson, "On Traffic Phase Effects in Packet-Switched Gateways", 1992). So each
+ * dropping state after the first begins up to one frame's serialisation time early or late, as a real timer's jitter would have it.
+ */
 final class Codel {
     /** A dropping state that follows another within so many intervals resumes its drop rate. */
     private static final int RESUMING_INTERVALS = 16;
 
+    private static final int MIN_JITTERS_PER_INTERVAL = 10;
+
     private final long targetNs;
     private final long intervalNs;
+    private final long maxJitterNs;
+    private final long jitterStream;
+    private long droppingStateCount;
+    private long jitterNs;
     private boolean isAboveTarget;
     private long firstAboveNs;
     private boolean isDropping;
@@ -14,7 +26,9 @@ final class Codel {
     private int count;
     private int lastCount;
 
-    Codel(final RateLimit.CodelSettings settings) {
+    Codel(final RateLimit.CodelSettings settings, final long frameNs, final long seed) {
+        this.maxJitterNs = Math.min(frameNs, settings.intervalNs() / MIN_JITTERS_PER_INTERVAL);
+        this.jitterStream = RandomStreams.stream(seed, RandomStreams.CODEL);
         this.targetNs = settings.targetNs();
         this.intervalNs = settings.intervalNs();
     }
@@ -31,6 +45,7 @@ final class Codel {
             count = delta > 1 && nowNs - dropNextNs < RESUMING_INTERVALS * intervalNs ? delta : 1;
             lastCount = count;
             dropNextNs = nowNs;
+            jitterNs = RandomStreams.nextLong(2 * maxJitterNs + 1, jitterStream, droppingStateCount++) - maxJitterNs;
         } else if (nowNs - dropNextNs >= 0) {
             count++;
         } else {
@@ -45,6 +60,6 @@ final class Codel {
             firstAboveNs = nowNs;
         }
         isAboveTarget = sojournNs >= targetNs && backlogBytes > RateSchedule.FRAME_BYTES;
-        return isAboveTarget && nowNs - firstAboveNs >= intervalNs;
+        return isAboveTarget && (isDropping || nowNs - firstAboveNs >= intervalNs + jitterNs);
     }
 }

@@ -64,7 +64,7 @@ public final class ImpairedPath {
         blackouts = new BlackoutSchedule(impairment.blackouts());
         bottleneck = impairment
                 .rateLimit()
-                .map(limit -> new BottleneckQueue(limit, limits.packets(), new Departures()))
+                .map(limit -> new BottleneckQueue(limit, limits.packets(), seed, new Departures()))
                 .orElse(null);
         indices = new long[limits.packets()];
         isHeldBack = new boolean[limits.packets()];
@@ -144,6 +144,11 @@ public final class ImpairedPath {
             queue.enqueue(heldBackSlot, lastReleaseNs);
             heldBackSlot = NO_SLOT;
         }
+    }
+
+    /** Returns the release time of the next packet that has one, or {@link Long#MAX_VALUE}. Those in the bottleneck's queue have none yet. */
+    public long nextScheduledReleaseNs() {
+        return queue.nextReleaseNs();
     }
 
     /**

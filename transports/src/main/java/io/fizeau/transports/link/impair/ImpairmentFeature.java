@@ -12,7 +12,7 @@ public enum ImpairmentFeature {
     /** Loss by packet index. */
     LOSS("loss", "burst", "gilbert", "drops"),
     /** Bursts of loss that last for a time. */
-    TIMED_BURSTS("burst with a time"),
+    TIMED_BURSTS("timed bursts"),
     /** Scheduled outages. */
     BLACKOUT("blackout"),
     /** Delay, also between the nodes of a cluster, and its jitter. */

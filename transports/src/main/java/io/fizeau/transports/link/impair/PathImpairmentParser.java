@@ -234,7 +234,9 @@ final class PathImpairmentParser {
         final ImpairmentParameter parameter = parameters.get(name);
         if (parameter != null && !parameters.containsKey(requiredName)) {
             throw parameter.invalid("requires " + requiredName + " in the same direction"
-                    + (parameter.name().equals(name) ? ": without the prefix up. or down., it applies to both" : "")
+                    + (parameter.name().equals(name)
+                            ? ": add it, or write up." + name + " if you have only up." + requiredName
+                            : "")
                     + (name.equals("burst") && parameters.containsKey("rate")
                             ? "; police sets the burst size of a policer"
                             : ""));

@@ -10,6 +10,7 @@ final class RandomStreams {
     static final int DUPLICATE = 4;
     static final int CORRUPT = 5;
     static final int CORRUPT_BIT = 6;
+    static final int CODEL = 7;
 
     private RandomStreams() {}
 

@@ -20,6 +20,9 @@ public final class RateSchedule {
     /** A trace delivers in instants, so its peak rate is a mean over this time. */
     private static final long PEAK_WINDOW_NS = 250_000_000;
 
+    /** TCP's shortest retransmission timeout on Linux. */
+    private static final long MIN_OUTAGE_NS = 200_000_000;
+
     private final String text;
 
     // The corners of the cumulative capacity in one period, from (0, 0). Both arrays ascend, but not strictly.
@@ -164,6 +167,41 @@ public final class RateSchedule {
         return periods * periodNs
                 + timesNs[low]
                 + Math.round((restBytes - bytes[low]) / (bytes[high] - bytes[low]) * (timesNs[high] - timesNs[low]));
+    }
+
+    /** Returns the time in which a backlog that exists just after a time is delivered. */
+    public long drainNs(final long timeNs, final double backlogBytes) {
+        return timeOfNs(bytesBefore(timeNs + 1) + backlogBytes) - timeNs;
+    }
+
+    /** Returns the longest time in which a changing rate delivers no full frame; 0 for a constant one. */
+    public long longestOutageNs() {
+        return isConstant
+                ? 0
+                : Arrays.stream(timesNs)
+                        .map(ns -> drainNs(ns, FRAME_BYTES))
+                        .max()
+                        .orElseThrow();
+    }
+
+    /**
+     * Returns the first time, from a given one, at which a flow is active whatever its transport. After an outage, a timeout that
+     * doubles may last as long again. Returns the given time if there is no such time.
+     */
+    public long activeTimeNs(final long fromNs) {
+        long activeNs = fromNs;
+        for (long period = Math.floorDiv(fromNs, periodNs) - 2;
+                period <= Math.floorDiv(fromNs, periodNs) + 1;
+                period++) {
+            for (final long cornerNs : timesNs) {
+                final long startNs = period * periodNs + cornerNs;
+                final long outageNs = drainNs(startNs, FRAME_BYTES);
+                if (outageNs >= MIN_OUTAGE_NS && startNs <= activeNs) {
+                    activeNs = Math.max(activeNs, startNs + 2 * outageNs);
+                }
+            }
+        }
+        return activeNs - fromNs < periodNs ? activeNs : fromNs;
     }
 
     /**

@@ -67,7 +67,7 @@ final class TransferMeter {
             admittedBytes += admitted;
             releasedBytes += released;
             serialisationNs = Math.max(serialisationNs, path.serialisationNs(Math.max(admitted, released)));
-            nextReleaseNs = LinkPaths.earliest(endNs, nextReleaseNs, path.nextReleaseNs());
+            nextReleaseNs = LinkPaths.earliest(endNs, nextReleaseNs, path.nextScheduledReleaseNs());
         }
         final long backlogNs = Math.max(0, endNs - startNs - serialisationNs);
         final double toleranceNs = LinkReport.DELAY_TOLERANCE * (delayNs + serialisationNs);

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,22 @@ class BottleneckTest {
 
         assertThat(departuresNs).map(ns -> ns / MS).containsExactly(1L, 2L, 9L, 11L, 12L, 13L, 20L, 22L, 23L);
         assertThat(path.capacityBytes(22 * MS)).isEqualTo(8_000);
+    }
+
+    @Test
+    void shouldFindTheTimesAtWhichFlowsHaveRecoveredFromOutages() {
+        RateSchedule rate = Impairment.parse("rate=0bit/1s;100mbit/7s;0bit/2s")
+                .changingRates()
+                .get(0);
+
+        assertThat(rate.longestOutageNs() / MS).isEqualTo(3_000);
+        assertThat(Stream.of(500L, 3_000L, 6_000L, 9_000L).map(ms -> rate.activeTimeNs(ms * MS) / MS))
+                .containsExactly(4_000L, 4_000L, 6_000L, 14_000L);
+        assertThat(Impairment.parse("rate=1mbit/1s;0bit/2s")
+                        .changingRates()
+                        .get(0)
+                        .activeTimeNs(MS))
+                .isEqualTo(MS);
     }
 
     /** The reference spends each opportunity on the packets that are waiting, and loses its rest. */
@@ -121,6 +138,22 @@ class BottleneckTest {
         assertThat(dropsNs).map(ns -> ns / MS).containsExactly(110L, 210L, 281L, 339L, 389L, 434L, 474L);
         assertThat(path.counts().lostByQueue()).isEqualTo(dropsNs.size());
         assertThat(path.counts().held()).isEqualTo(1_000 - dropsNs.size() - departuresNs.size());
+    }
+
+    /** Each second has the same overload. A frame takes 1.5 ms, and a packet 1 ms. */
+    @Test
+    void shouldNotLetCodelDropTheSamePacketOfEveryCycle() {
+        ImpairedPath path = path("rate=8mbit:queue=1m:aqm=codel");
+        List<Long> dropsMs = new ArrayList<>();
+        path.onAqmDrop(arrivalNs -> dropsMs.add(nowNs / MS % 1_000));
+        for (long timeNs = 0; timeNs < 30_000 * MS; timeNs += MS / 2) {
+            runUntil(path, timeNs);
+            if (timeNs / MS % 1_000 < 70) {
+                path.offer(timeNs, packet, 0, 1_000);
+            }
+        }
+
+        assertThat(dropsMs).hasSize(30).contains(109L, 110L, 111L).isSubsetOf(109L, 110L, 111L, 112L);
     }
 
     @Test

@@ -25,6 +25,7 @@ class TransferMeterTest {
         "delay=5ms:rate=10gbit:queue=16m, 45, 1000, 4000, 0, false",
         "delay=5ms:rate=1gbit:queue=16m, 725, 1000, 4000, 0, false",
         "delay=50ms:rate=10gbit:queue=16m, 725, 1000, 4000, 0, false",
+        "delay=5ms:jitter=4ms:rate=1mbit, 12, 1000, 4000, 0, false",
         "delay=1ms, 1, 1000, 4000, 50000, false",
         "delay=1ms, 1, 1000, 4000, 150000, true",
         "delay=1ms:rate=10mbit, 1, 1000, 4000, 500000, true"
