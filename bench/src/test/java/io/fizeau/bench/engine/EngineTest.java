@@ -483,10 +483,6 @@ class EngineTest {
         return new SequentialStop(new SequentialStoppingRule(0, MemoryRun.GATE), timeLimit, growsWithWork);
     }
 
-    private RunEvaluation runGate() {
-        return runGate(Duration.ofHours(1));
-    }
-
     private RunEvaluation runGate(Duration timeLimit) {
         checks = MemoryRun.GATE;
         return RunEvaluation.of(run(Verdict.MIN_ROUNDS, Optional.of(gateStop(timeLimit, false))));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -167,14 +168,20 @@ final class MavenProjects {
 
     /** Writes a POM that builds the projects in one reactor, in which they need not be installed to use each other. */
     static void writeAggregator(final Path pom, final List<Path> modules) throws IOException {
-        Files.writeString(pom, """
+        Files.writeString(
+                pom,
+                String.format(
+                        Locale.ROOT,
+                        """
                 <project>
                   <modelVersion>4.0.0</modelVersion>
                   <groupId>io.fizeau</groupId><artifactId>revision</artifactId><version>1</version><packaging>pom</packaging>
                   <modules>%s</modules>
                 </project>
-                """.formatted(modules.stream()
-                .map(module -> "<module><![CDATA[" + pom.resolveSibling("").relativize(module) + "]]></module>")
-                .collect(Collectors.joining())));
+                """,
+                        modules.stream()
+                                .map(module -> "<module><![CDATA["
+                                        + pom.resolveSibling("").relativize(module) + "]]></module>")
+                                .collect(Collectors.joining())));
     }
 }

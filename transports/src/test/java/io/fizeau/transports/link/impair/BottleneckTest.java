@@ -70,7 +70,7 @@ class BottleneckTest {
         ImpairedPath path = path("rate=@"
                 + write(Arrays.stream(timesMs).mapToObj(String::valueOf).collect(Collectors.joining("\n")))
                 + ":queue=256m");
-        long[] arrivalsNs = random.longs(3_000, 1, seed * 1_000 * MS).sorted().toArray();
+        long[] arrivalsNs = random.longs(3_000, 1, seed * 1_000L * MS).sorted().toArray();
         int[] lengths = random.ints(arrivalsNs.length, 60, FRAME + 1).toArray();
         path.seekRate(0, 0);
         for (int i = 0; i < arrivalsNs.length; i++) {
