@@ -223,7 +223,7 @@ public class OptionEffectIT {
                         .map(key -> Arguments.of(command, key)))
                 // A sweep scales a trace to its own rates.
                 .filter(arguments -> !List.of(arguments.get()).equals(List.of("sweep", "speed")))
-                .filter(arguments -> !List.of("buildCommand", "adaptive")
+                .filter(arguments -> !List.of("buildCommand", "adaptive", "affected")
                         .contains((String) arguments.get()[1])); // need a jar
     }
 

@@ -101,6 +101,7 @@ class ParameterParityIT {
             // One host accepts it only with an emulated link.
             Map.entry("maxExtension", new Sample("7s", Effect.PATH, "")),
             // These need the emulated link.
+            Map.entry("background", rejected("cubic")),
             Map.entry("congestion", rejected("reno")),
             Map.entry("impaired", rejected("each")),
             Map.entry("packets", rejected("7")),

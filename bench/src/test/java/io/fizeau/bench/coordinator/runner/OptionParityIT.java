@@ -147,7 +147,8 @@ class OptionParityIT {
         for (ExperimentKind kind : List.of(ExperimentKind.SUITES, ExperimentKind.SWEEP)) {
             List<String> options = new ArrayList<>(DryRun.options(home, kind.command()));
             ExperimentKeys.ofCommand(kind).forEach(key -> options.remove(key.option()));
-            options.removeAll(List.of("--out", "--dry-run", "--help", "--version"));
+            // A jar, which --part needs, has no client.
+            options.removeAll(List.of("--out", "--dry-run", "--help", "--version", "--part"));
             assertThat(options).containsExactlyInAnyOrderElementsOf(forwarded);
 
             SuiteSource source = new SuiteSource(experiment(kind, HOSTS), host(List.of()), context(forwarded));
