@@ -88,6 +88,7 @@ final class GrpcLoop {
         };
         call.start(listener, new Metadata());
         call.request(1);
+        NettyLoop.resumeStream = listener::onReady;
     }
 
     private static final class Bytes implements MethodDescriptor.Marshaller<ByteBuffer> {

@@ -21,6 +21,9 @@ import java.util.concurrent.Callable;
 final class NettyLoop extends ChannelInboundHandlerAdapter {
     static final ManualIoEventLoop LOOP = new ManualIoEventLoop(null, EpollIoHandler.newFactory());
 
+    /** Continues a stream, because no event announces a credit. Confined to the event loop. */
+    static Runnable resumeStream = () -> {};
+
     private static final int FRAME_BYTES = Integer.BYTES + Side.BYTES;
     private static final int BATCH = Side.messagesPerBatch(FRAME_BYTES);
     private static final byte[] PAYLOAD = new byte[Side.BYTES - Long.BYTES];
@@ -53,6 +56,9 @@ final class NettyLoop extends ChannelInboundHandlerAdapter {
             Thread thread = new FastThreadLocalThread(() -> {
                 while (true) {
                     LOOP.runNow();
+                    if (!Side.IS_ROUND_TRIP) {
+                        resumeStream.run();
+                    }
                 }
             });
             LOOP.setOwningThread(thread);
@@ -63,14 +69,8 @@ final class NettyLoop extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
+        resumeStream = () -> send(context);
         send(context);
-    }
-
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {
-        if (context.channel().isWritable()) {
-            context.executor().execute(() -> send(context));
-        }
     }
 
     @Override

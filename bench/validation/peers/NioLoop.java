@@ -45,7 +45,7 @@ final class NioLoop {
         while (true) {
             if (Side.maySend()) {
                 send();
-            } else {
+            } else if (Side.IS_SERVER || Side.IS_ROUND_TRIP) {
                 receive();
             }
         }

@@ -1,11 +1,19 @@
 package peers;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadFactory;
@@ -14,6 +22,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * The client or the server of a direct loop. This package is compiled without Fizeau on the class path. A sender copies each
  * message into its library, and a receiver checks the length and the sequence number.
+ *
+ * <p>As in Fizeau, a stream has at most 65,536 messages or 4 MiB in flight. A longer backlog would let TCP merge more messages
+ * into a packet. The server's credits pass through the mapped file {@code credits}, and so cost the library nothing.
  *
  * <p>A server prints its port. Each line on standard input is then answered with the time, the received messages, the CPU time
  * of the Java threads, and the median round trip since the previous line. Times are in ns. The process ends with its input.
@@ -26,12 +37,25 @@ final class Side {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.getInteger("port"));
     static final boolean IS_SERVER = ADDRESS.getPort() == 0;
 
+    private static final int WINDOW = Math.max(64, Math.min(64 << 10, (4 << 20) / BYTES));
+    private static final int MESSAGES_PER_CREDIT = Integer.highestOneBit(WINDOW / 4);
+    private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    private static final ByteBuffer CREDITS = mapCredits();
     private static final AtomicLong RECEIVED = new AtomicLong();
     private static final long[] ROUND_TRIPS_NS = new long[1 << 20];
     private static long sentCount;
+    private static long sendLimit;
     private static long sentNs;
 
     private Side() {}
+
+    private static ByteBuffer mapCredits() {
+        try (RandomAccessFile file = new RandomAccessFile(System.getProperty("credits"), "rw")) {
+            return file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Runs a loop on a new thread, and answers the standard input. */
     static void run(ThreadFactory threads, Callable<?> loop) throws Exception {
@@ -96,7 +120,13 @@ final class Side {
 
     /** Returns whether this is a client that may send. */
     static boolean maySend() {
-        return !IS_SERVER && (!IS_ROUND_TRIP || sentCount == RECEIVED.getPlain());
+        if (IS_SERVER || IS_ROUND_TRIP) {
+            return !IS_SERVER && sentCount == RECEIVED.getPlain();
+        }
+        if (sentCount >= sendLimit) {
+            sendLimit = (long) LONGS.getAcquire(CREDITS, 0) + WINDOW;
+        }
+        return sentCount < sendLimit;
     }
 
     /** Checks and counts a message, and returns whether to echo it. */
@@ -108,6 +138,9 @@ final class Side {
             ROUND_TRIPS_NS[slot(sequence)] = System.nanoTime() - sentNs;
         }
         RECEIVED.lazySet(sequence + 1);
+        if (!IS_ROUND_TRIP && (sequence & (MESSAGES_PER_CREDIT - 1)) == 0) {
+            LONGS.setRelease(CREDITS, 0, sequence + 1);
+        }
         return IS_SERVER && IS_ROUND_TRIP;
     }
 

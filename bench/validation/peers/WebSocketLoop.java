@@ -37,7 +37,7 @@ final class WebSocketLoop {
         client.connectBlocking();
         Side.pin();
         do {
-            while (((WebSocketImpl) client.getConnection()).outQueue.size() >= MAX_QUEUED_MESSAGES) {
+            while (!Side.maySend() || ((WebSocketImpl) client.getConnection()).outQueue.size() >= MAX_QUEUED_MESSAGES) {
                 Thread.yield();
             }
             client.sendNext();

@@ -4,32 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuSet;
-import io.fizeau.core.simple.SimpleTransport;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.validation.fault.FaultPlugin;
 import io.fizeau.validation.fault.FullGcAgent;
 import io.fizeau.validation.fault.PauseFile;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 
 /** Plants one bottleneck per case, and compares it with the diagnosis, which sees only counters. A case that ends in {@code unknown} is refused. */
 @Tag("bottleneck")
 class BottleneckIT extends DifferentialCases {
-    /** The template of {@code fizeau new transport}: a plug-in that declares no window, counter or remedy. */
-    private static final String PLUGIN = "plain-tcp";
+    private static final String PLUGIN = PluginJars.TEMPLATE;
 
     private static final String SHORT = " -- -r 1s";
     private static final String ON_LINK = " -- -w 2s -r 3s";
@@ -136,7 +130,7 @@ class BottleneckIT extends DifferentialCases {
     private void checkBypass(String options) throws Exception {
         Diagnosis diagnosis = fizeau(
                         "run --suites throughput --transports inproc+bypass --sizes 32 --plugin %s%s",
-                        faultJar(), options)
+                        PluginJars.faults(home), options)
                 .diagnosis();
         System.out.println("  " + diagnosis.text());
         assertThat(diagnosis.bottleneck()).isEqualTo(Bottleneck.HARNESS);
@@ -233,8 +227,8 @@ class BottleneckIT extends DifferentialCases {
     }
 
     private void check(Bottleneck planted, String suite, String spec, long bytes, String options) throws Exception {
-        String plugins = (spec.startsWith(PLUGIN) ? " --plugin " + templateJar() : "")
-                + (spec.contains("+fault") ? " --plugin " + faultJar() : "");
+        String plugins = (spec.startsWith(PLUGIN) ? " --plugin " + PluginJars.template(home) : "")
+                + (spec.contains("+fault") ? " --plugin " + PluginJars.faults(home) : "");
         Row row = fizeau("run --suites %s --transports %s --sizes %s%s%s", suite, spec, bytes, plugins, options)
                 .row();
         // Only loss is planted in the tail. The other tails are those of this host.
@@ -253,38 +247,6 @@ class BottleneckIT extends DifferentialCases {
                 "run --suites throughput --transports tcp-blocking?sendBuffer=80k --sizes 2992 --impair %s%s",
                 "delay=16ms:rate=200mbit:queue=2m", ON_LINK);
         assertThat(result.diagnosis().bottleneck()).isEqualTo(Bottleneck.WINDOW);
-    }
-
-    private Path templateJar() throws IOException {
-        Path classes = home.resolve("template");
-        Path services = Files.createDirectories(classes.resolve("META-INF/services"));
-        Files.writeString(services.resolve(SimpleTransport.class.getName()), "example.PlainTcp");
-        runTool(
-                "javac",
-                "-proc:none",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "-d",
-                classes.toString(),
-                "src/main/project/transport/src/main/java/example/PlainTcp.java");
-        return jar("template.jar", classes);
-    }
-
-    private Path faultJar() throws IOException {
-        try (FaultPlugin plugin = new FaultPlugin()) {
-            return jar("fault.jar", plugin.directory());
-        }
-    }
-
-    private Path jar(String name, Path classes) {
-        Path jar = home.resolve(name);
-        runTool("jar", "cf", jar.toString(), "-C", classes.toString(), ".");
-        return jar;
-    }
-
-    private static void runTool(String name, String... arguments) {
-        assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, arguments))
-                .isZero();
     }
 
     private static long draw(SplittableRandom random, double min, double max) {

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
+import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.stats.Summary;
@@ -41,11 +43,13 @@ import org.junit.jupiter.api.function.Executable;
 class PeersIT extends DifferentialCases {
     private static final List<String> TRANSPORTS =
             List.of("tcp-nio", "aeron-udp", "aeron-ipc", "netty", "grpc", "kcp", "websocket");
+    private static final String TEMPLATE = PluginJars.TEMPLATE;
     private static final int SMALL_BYTES = 32;
     private static final int LARGE_BYTES = 64 << 10;
     private static final int ROUNDS = 4;
     private static final Duration TIME_PER_ROUND = Duration.ofSeconds(1);
     private static final double LIMIT = 1.5;
+    private static final double MAX_RATE_RATIO = 1.1;
 
     /** For the p50 of small messages over the kernel's network stack, where the harness is a small part. */
     private static final double TIGHT_LIMIT = 1.25;
@@ -64,6 +68,7 @@ class PeersIT extends DifferentialCases {
         cases.put("tcp-blocking-p50", () -> check("tcp-blocking", PeerLoad.ROUND_TRIP, SMALL_BYTES));
         cases.put("tcp-nio-unbatched", () -> check("tcp-nio", PeerLoad.UNBATCHED, SMALL_BYTES));
         cases.put("aeron-udp-unbatched", () -> check("aeron-udp", PeerLoad.UNBATCHED, SMALL_BYTES));
+        cases.put("template-rate", () -> check(TEMPLATE, PeerLoad.BATCHED, SMALL_BYTES));
         cases.put("iperf3", () -> check("tcp-nio", PeerLoad.BATCHED, LARGE_BYTES, new Iperf3Stream()));
         return cases;
     }
@@ -91,17 +96,18 @@ class PeersIT extends DifferentialCases {
                         load == PeerLoad.ROUND_TRIP && bytes > SMALL_BYTES
                                 ? new SockperfPingPong()
                                 : new DirectLoop(home, "NioLoop", "", "", 3);
+                    case TEMPLATE -> new DirectLoop(home, "NioLoop", "", "", 3);
                     case "tcp-blocking" -> new DirectLoop(home, "SocketLoop", "", "", 3);
                     case "aeron-udp" ->
                         new DirectLoop(home, "AeronUdpLoop", aeron(), aeronUdpProperties(load, bytes), 8);
                     // The samples run on Fizeau's version of the library, which comes first on the class path.
                     case "aeron-ipc" ->
-                        new AeronIpcSample(
-                                aeron()
+                        load == PeerLoad.ROUND_TRIP && bytes > SMALL_BYTES
+                                ? new AeronIpcSample(aeron()
                                         + ':'
                                         + JmhProject.ofArtifacts(home, "io.aeron:aeron-all:1.47.4")
-                                                .classPath(),
-                                load);
+                                                .classPath())
+                                : new DirectLoop(home, "AeronIpcLoop", aeron(), "", 5);
                     case "netty" -> new DirectLoop(home, "NettyLoop", netty(), NETTY_PROPERTIES, 8);
                     case "grpc" -> new DirectLoop(home, "GrpcLoop", netty(), NETTY_PROPERTIES, 20);
                     case "kcp" -> new DirectLoop(home, "KcpLoop", librariesOfExample(transport), "", 10);
@@ -124,7 +130,7 @@ class PeersIT extends DifferentialCases {
                                     isRoundTrip ? "roundtrip" : "throughput",
                                     transport,
                                     bytes,
-                                    Files.exists(example(transport)) ? " --plugin " + example(transport) : "",
+                                    pluginOption(transport),
                                     Math.max(2, TIME_PER_ROUND.dividedBy(peer.sampleTime())),
                                     peer.sampleTime().toMillis(),
                                     alternation.jmhOption(),
@@ -145,6 +151,11 @@ class PeersIT extends DifferentialCases {
         double[] measuredCpu = perFork(row, Metrics.CLIENT_CPU, Metrics.SERVER_CPU);
         double[] expectedCpu = perRound(rounds, PeerSample::cpuNs, PeersIT::mean);
         RatioEstimate ratio = compare(metric.id(), expected, measured);
+        printMessagesPerPacket(row, rounds);
+        System.out.println("  core-to-core latency in ns: "
+                + row.successfulForks().stream()
+                        .map(fork -> fork.note(Notes.CORE_TO_CORE_NS))
+                        .collect(Collectors.joining(" ")));
         // The stream of the callback library includes its own yielding, which Fizeau excludes.
         if (Double.isFinite(expectedCpu[0]) && (isRoundTrip || !transport.equals("websocket"))) {
             assertAtMost(compare("CPU time", expectedCpu, measuredCpu), LIMIT);
@@ -152,6 +163,21 @@ class PeersIT extends DifferentialCases {
         assertAtMost(
                 isRoundTrip ? ratio : RatioEstimate.paired(measured, expected),
                 isRoundTrip && bytes == SMALL_BYTES && WITH_TIGHT_LIMIT.contains(transport) ? TIGHT_LIMIT : LIMIT);
+        if (!isRoundTrip) {
+            assertThat(ratio.low())
+                    .as("Fizeau skips work that an application must do, or the reference is poor")
+                    .isLessThanOrEqualTo(MAX_RATE_RATIO);
+        }
+    }
+
+    /** A side that merges more messages into a packet makes fewer trips through the network stack. */
+    private static void printMessagesPerPacket(Row row, List<List<PeerSample>> rounds) {
+        double measured = mean(perFork(row, Counter.PACKETS.metric()));
+        double expected = mean(perRound(rounds, PeerSample::packets, PeersIT::mean));
+        if (measured > 0 && expected > 0) {
+            System.out.printf(
+                    "  messages per packet, with ACKs: %.3g; the reference: %.3g%n", 1 / measured, 1 / expected);
+        }
     }
 
     private static RatioEstimate compare(String name, double[] expected, double[] measured) {
@@ -210,6 +236,13 @@ class PeersIT extends DifferentialCases {
                     .map(Path::toString)
                     .collect(Collectors.joining(":"));
         }
+    }
+
+    private String pluginOption(String transport) throws IOException {
+        if (transport.equals(TEMPLATE)) {
+            return " --plugin " + PluginJars.template(home);
+        }
+        return Files.exists(example(transport)) ? " --plugin " + example(transport) : "";
     }
 
     private static Path example(String name) {

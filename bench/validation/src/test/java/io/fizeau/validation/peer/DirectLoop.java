@@ -1,6 +1,7 @@
 package io.fizeau.validation.peer;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ public final class DirectLoop extends Peer {
     private static final int CPU = 2;
     private static final int MEDIAN = 3;
 
+    private final Path home;
     private final String name;
     private final String classPath;
     private final String properties;
@@ -23,6 +25,7 @@ public final class DirectLoop extends Peer {
     /** Compiles a loop, with only its libraries on the class path. */
     public DirectLoop(Path home, String name, String libraries, String properties, int warmUpSeconds)
             throws IOException {
+        this.home = home;
         this.name = name;
         this.classPath = compile(home, name, libraries);
         this.properties = properties;
@@ -32,8 +35,14 @@ public final class DirectLoop extends Peer {
     @Override
     void start(PeerLoad load, int messageBytes) throws IOException, InterruptedException {
         isRoundTrip = load == PeerLoad.ROUND_TRIP;
-        String common = " %s -Dbytes=%d -DroundTrip=%b -DbatchBytes=%d peers.%s"
-                .formatted(properties, messageBytes, isRoundTrip, load.batchBytes(), name);
+        String common = " %s -Dbytes=%d -DroundTrip=%b -DbatchBytes=%d -Dcredits=%s peers.%s"
+                .formatted(
+                        properties,
+                        messageBytes,
+                        isRoundTrip,
+                        load.batchBytes(),
+                        Files.createTempFile(home, "credits", ""),
+                        name);
         PeerProcess server = java(classPath, "-Dport=0 -Dcpu=" + CPUS.server().orElseThrow() + common);
         int port = (int) server.await("^port (\\d+)")[0];
         sides = List.of(
@@ -74,13 +83,21 @@ public final class DirectLoop extends Peer {
         runFor(LEAD_IN);
         double[] client = read(sides.get(1));
         double[] server = read(sides.get(0));
+        long startPackets = loopbackPackets();
         runFor(sampleTime());
+        long packets = loopbackPackets() - startPackets;
         double[] serverEnd = read(sides.get(0));
         double[] clientEnd = read(sides.get(1));
         double messagesPerNs = perNs(server, serverEnd, COUNT);
         return new PeerSample(
                 isRoundTrip ? clientEnd[MEDIAN] : 1e9 * messagesPerNs,
-                (perNs(server, serverEnd, CPU) + perNs(client, clientEnd, CPU)) / messagesPerNs);
+                (perNs(server, serverEnd, CPU) + perNs(client, clientEnd, CPU)) / messagesPerNs,
+                packets / (serverEnd[COUNT] - server[COUNT]));
+    }
+
+    private static long loopbackPackets() throws IOException {
+        return Long.parseLong(Files.readString(Path.of("/sys/class/net/lo/statistics/tx_packets"))
+                .strip());
     }
 
     private static double perNs(double[] start, double[] end, int field) {
