@@ -45,11 +45,16 @@ public record LoadSettings(
         this(messageBytes, guarantees, idleMode, timeoutNs, Workload.DEFAULT);
     }
 
-    /** Returns a new source of requests. A random payload is repeated if the transport cannot gain from that. */
-    public MessageSource newRequestSource() {
-        return workload.samples().isEmpty() && guarantees.has(Guarantee.UNCOMPRESSED)
-                ? new RandomMessage(maxRequestBytes(), BenchmarkFrame.HEADER_BYTES).repeating()
-                : workload.newSource(maxRequestBytes());
+    /**
+     * Returns a new source of requests. A random payload is repeated if the transport cannot gain from that.
+     *
+     * @param count the number of requests that its buffer holds.
+     */
+    public MessageSource newRequestSource(final int count) {
+        return workload.samples().isEmpty()
+                        && (guarantees.has(Guarantee.UNCOMPRESSED) || maxRequestBytes() == BenchmarkFrame.HEADER_BYTES)
+                ? new RandomMessage(count * maxRequestBytes(), BenchmarkFrame.HEADER_BYTES).repeating()
+                : workload.newSource(count * maxRequestBytes());
     }
 
     /** Returns the length of the largest request. */

@@ -2,7 +2,8 @@ package io.fizeau.core.message;
 
 /**
  * Reversible whitening of message headers, whose constants and counters would otherwise compress well across messages. A header
- * stores its counter as a key, and XORs every other 64-bit word with a mask derived from that key. Each operation costs one
+ * stores its counter as a key, and adds a mask derived from that key to every other 64-bit word. Keys and masks are
+ * Weyl sequences, in which an LZ compressor finds no match. Each operation costs one
  * multiplication. This is not encryption. Stateless and thread-safe.
  */
 public final class HeaderScrambler {
@@ -17,21 +18,16 @@ public final class HeaderScrambler {
 
     /** Returns the key that encodes a counter. The mapping is a bijection. */
     public static long key(final long counter) {
-        return fold(counter * MULTIPLIER + SEED);
+        return counter * MULTIPLIER + SEED;
     }
 
     /** Returns the counter that a key encodes. */
     public static long counter(final long key) {
-        return (fold(key) - SEED) * INVERSE;
+        return (key - SEED) * INVERSE;
     }
 
-    /** Returns the XOR mask of the word that starts at the given byte offset within the header. */
+    /** Returns the mask of the word that starts at the given byte offset within the header. */
     public static long mask(final long key, final int wordOffset) {
         return key * (MULTIPLIER * (2L * wordOffset + 1));
-    }
-
-    /** Mixes the high half into the low half. This function is its own inverse. */
-    private static long fold(final long word) {
-        return word ^ (word >>> Integer.SIZE);
     }
 }

@@ -35,7 +35,7 @@ final class MessageContentTest {
         BenchmarkFrame.writeHeader(new UnsafeBuffer(bytes), 0, 1, 2, 3, 4, 5);
 
         assertThat(HexFormat.of().formatHex(bytes))
-                .isEqualTo("b2e36f2df9c71cbca7aa67fdb5d7e5fe175a6cdb60c7b53f46956ab213478201");
+                .isEqualTo("7bfa7c935403af95127d8203b5d7e5febe491c03a56d8f4b5ff1eb3acea27fa6");
     }
 
     @ParameterizedTest

@@ -28,7 +28,7 @@ final class RequestWriter {
 
     RequestWriter(final LoadSettings settings, final int runId) {
         this.runId = runId;
-        this.source = settings.newRequestSource();
+        this.source = settings.newRequestSource(1);
         this.sizes = settings.workload().sizes().orElse(null);
         this.requestBytes = settings.messageBytes();
     }

@@ -19,6 +19,8 @@ import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CreditBasedStreamTest {
@@ -155,6 +157,18 @@ class CreditBasedStreamTest {
             assertThatThrownBy(stream::endPhase)
                     .isInstanceOf(TransportException.class)
                     .hasMessageContaining("the transport guarantees delivery");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DROP", "DUPLICATE", "REORDER"})
+    void shouldFailIfTheSequenceOfAReliableTransportIsWrong(Fault fault) {
+        try (LoadFixture rig = LoadFixture.withEchoServer(fault);
+                CreditBasedStream stream = rig.stream(UnaryOperator.identity())) {
+            stream.begin(MessageCheck.SEQUENCE);
+            stream.advance(STEP * STEPS);
+
+            assertThatThrownBy(stream::endPhase).hasMessageContaining("the transport guarantees");
         }
     }
 

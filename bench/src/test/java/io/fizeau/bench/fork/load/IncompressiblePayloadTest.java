@@ -27,7 +27,7 @@ class IncompressiblePayloadTest {
     private static boolean repeatsPayload(String spec) {
         MessageSource source = new LoadSettings(
                         64, Transports.installed().resolve(spec).guarantees(), IdleMode.YIELD, Long.MAX_VALUE)
-                .newRequestSource();
+                .newRequestSource(1);
         long word = source.next(64).getLong(56);
         source.onSent(64);
         return source.next(64).getLong(56) == word;

@@ -129,8 +129,13 @@ interface MessageContract extends ContractContext {
         final TckEndpoint endpoint = client.connect(server.address());
         for (final int count : new int[] {1, 2, 1_000}) {
             final long before = server.stats().messages();
-            for (int i = 0; i < count; i++) {
+            int remaining = count;
+            while (remaining > 0) {
                 client.send(endpoint, 48, TckCommand.SINK);
+                remaining--;
+                if (remaining > 1) {
+                    remaining -= endpoint.fillBatch(48, Math.min(remaining, 100));
+                }
             }
             Await.until(
                     "flush to complete",

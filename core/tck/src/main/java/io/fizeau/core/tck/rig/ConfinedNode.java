@@ -125,6 +125,11 @@ final class ConfinedNode implements Node {
         }
 
         @Override
+        public int fillBatch(final DirectBuffer buffer, final int offset, final int length, final int count) {
+            return owner.call(() -> target.fillBatch(buffer, offset, length, count));
+        }
+
+        @Override
         public SendStatus flush() {
             return owner.call(target::flush);
         }

@@ -181,6 +181,20 @@ public final class TckEndpoint implements ConnectionHandler {
         return status;
     }
 
+    /** Passes the next messages, which need no response, to {@link Connection#fillBatch}, and returns how many it accepted. */
+    public int fillBatch(final int length, final int count) {
+        final UnsafeBuffer block = new UnsafeBuffer(new byte[(1 + count) * length]);
+        for (int i = 0; i < count; i++) {
+            messages.write(
+                    new UnsafeBuffer(block, (1 + i) * length, length), length, runId, TckCommand.SINK, sequence + i);
+        }
+        final int acceptedCount = connection().fillBatch(block, length, length, count);
+        block.setMemory(0, block.capacity(), (byte) 0); // the connection must have copied them
+        preparedBytes = -1;
+        sequence += acceptedCount;
+        return acceptedCount;
+    }
+
     /** Returns the connection, once it has been initiated or accepted. */
     public Connection connection() {
         return Objects.requireNonNull(connection, "not connected yet");

@@ -64,7 +64,7 @@ final class QuicConnection extends LoopConnection {
 
     private @Nullable Channel clientSocket;
     private @Nullable QuicChannel channel;
-    private @Nullable ByteBuf batch;
+    private @Nullable ByteBuf batchedFrames;
     private int nextStreamIndex;
     private boolean hasOpened;
     private boolean isPaused;
@@ -238,23 +238,23 @@ final class QuicConnection extends LoopConnection {
 
     @Override
     protected void append(final DirectBuffer buffer, final int offset, final int length) {
-        if (batch == null) {
-            batch = streams.get(0)
+        if (batchedFrames == null) {
+            batchedFrames = streams.get(0)
                     .alloc()
                     .ioBuffer(Math.max(PREFIX_BYTES + length, node.settings().batchBytes()));
         }
-        batch.ensureWritable(PREFIX_BYTES + length).writeInt(length);
-        wrap(outbound, batch, batch.writerIndex(), length);
+        batchedFrames.ensureWritable(PREFIX_BYTES + length).writeInt(length);
+        wrap(outbound, batchedFrames, batchedFrames.writerIndex(), length);
         outbound.putBytes(0, buffer, offset, length);
-        batch.writerIndex(batch.writerIndex() + length);
+        batchedFrames.writerIndex(batchedFrames.writerIndex() + length);
     }
 
     /** Writes the batch as one buffer, because Netty sends a packet for each write. */
     @Override
     protected void transmit() {
-        final ByteBuf frames = batch;
+        final ByteBuf frames = batchedFrames;
         if (frames != null) {
-            batch = null;
+            batchedFrames = null;
             final int length = frames.readableBytes();
             final int index = takeStream();
             final QuicStreamChannel stream = streams.get(index);
