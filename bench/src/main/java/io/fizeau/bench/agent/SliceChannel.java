@@ -11,7 +11,7 @@ import java.nio.channels.SocketChannel;
  * share. Not thread-safe.
  */
 public final class SliceChannel implements AutoCloseable {
-    private static final int READY_BYTES = 5 * Long.BYTES;
+    private static final int READY_BYTES = 6 * Long.BYTES;
 
     private final SocketChannel channel;
     private final ByteBuffer frame = ByteBuffer.allocateDirect(READY_BYTES);
@@ -30,7 +30,7 @@ public final class SliceChannel implements AutoCloseable {
                 .putLong(ready.iterationCount())
                 .putLong(ready.sliceCount())
                 .putLong(ready.leadInStartNs());
-        frame.putLong(ready.startNs()).putLong(ready.endNs());
+        frame.putLong(ready.startNs()).putLong(ready.endNs()).putLong(ready.medianNs());
         write();
         read(1);
         return frame.get() == 0 ? SliceTurn.PROCEED : SliceTurn.KEEP_ALIVE;
@@ -48,7 +48,8 @@ public final class SliceChannel implements AutoCloseable {
      */
     public SliceReady awaitReady() throws IOException {
         read(READY_BYTES);
-        return new SliceReady(frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong());
+        return new SliceReady(
+                frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong(), frame.getLong());
     }
 
     private void write() throws IOException {

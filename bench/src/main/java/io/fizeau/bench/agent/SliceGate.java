@@ -59,7 +59,7 @@ public final class SliceGate implements InternalProfiler {
     }
 
     private void awaitTurn(final SliceChannel coordinator) throws IOException {
-        final SliceReady ready = new SliceReady(iterationCount, 0, 0, 0, 0);
+        final SliceReady ready = new SliceReady(iterationCount, 0, 0, 0, 0, 0);
         SliceTurn turn;
         do {
             turn = coordinator.awaitTurn(ready);

@@ -8,5 +8,7 @@ package io.fizeau.bench.agent;
  * @param leadInStartNs when the slice's lead-in, the unrecorded traffic before the measurement, started.
  * @param startNs when the slice's measurement started.
  * @param endNs when the slice's measurement ended.
+ * @param medianNs the median of the slice's round trips; 0 if it has none.
  */
-public record SliceReady(long iterationCount, long sliceCount, long leadInStartNs, long startNs, long endNs) {}
+public record SliceReady(
+        long iterationCount, long sliceCount, long leadInStartNs, long startNs, long endNs, long medianNs) {}

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -46,13 +47,14 @@ public final class SlicedFork implements GroupMember {
     }
 
     /** The measurements of one slice, which are reported under the labels in {@link Slices}. */
-    private record Slice(long durationNs, long boundaryNs) {}
+    private record Slice(long durationNs, long boundaryNs, long medianNs, long coreToCoreNs) {}
 
     private final Selector selector = Selector.open();
     private final ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     private final ForkProcess fork;
     private final Duration turnTimeout;
     private final Duration sliceTime;
+    private final LongSupplier coreToCoreNs;
 
     private @Nullable SliceChannel channel;
     private SlicedForkState state = SlicedForkState.RUNNING;
@@ -68,13 +70,16 @@ public final class SlicedFork implements GroupMember {
 
     /**
      * Listens at the socket, and launches the fork. Its first turn is its warm-up.
+     *
+     * @param coreToCoreNs measures {@link Slices#CORE_TO_CORE} after a slice, while all forks are stopped.
      */
     public SlicedFork(
             final Path socket,
             final Supplier<ForkProcess> launcher,
             final Duration warmUpTimeout,
             final Duration turnTimeout,
-            final Duration sliceTime)
+            final Duration sliceTime,
+            final LongSupplier coreToCoreNs)
             throws IOException {
         try {
             Files.deleteIfExists(socket);
@@ -87,6 +92,7 @@ public final class SlicedFork implements GroupMember {
         this.timeout = warmUpTimeout;
         this.turnTimeout = turnTimeout;
         this.sliceTime = sliceTime;
+        this.coreToCoreNs = coreToCoreNs;
 
         this.fork = launcher.get();
     }
@@ -132,11 +138,6 @@ public final class SlicedFork implements GroupMember {
             return;
         }
         final SliceReady ready = channel.awaitReady();
-        if (ready.sliceCount() > slices.size()) {
-            sliceEndNs = ready.endNs();
-            slices.add(new Slice(
-                    ready.endNs() - ready.startNs(), previousEndNs == 0 ? 0 : ready.leadInStartNs() - previousEndNs));
-        }
         // The trial's setup in the first iteration may start processes, and so may the adaptive warm-up in the second.
         final boolean isGuarded = iterationCount > 2 || fork.processes().guard();
         iterationCount = ready.iterationCount();
@@ -150,6 +151,14 @@ public final class SlicedFork implements GroupMember {
         // JMH's runner must have deserialised this slice's results before the next slice needs both CPUs.
         while (fork.isReceivingResults(ready.iterationCount()) && timeInStateNs() < RESULT_TRANSFER_TIMEOUT_NS) {
             LockSupport.parkNanos(RESULT_TRANSFER_POLL_NS);
+        }
+        if (ready.sliceCount() > slices.size()) {
+            sliceEndNs = ready.endNs();
+            slices.add(new Slice(
+                    ready.endNs() - ready.startNs(),
+                    previousEndNs == 0 ? 0 : ready.leadInStartNs() - previousEndNs,
+                    ready.medianNs(),
+                    coreToCoreNs.getAsLong()));
         }
     }
 
@@ -222,14 +231,21 @@ public final class SlicedFork implements GroupMember {
      * Returns the JMH results of a slice. The coordinator creates them, because serializing them in the fork would
      * lengthen the gap between slices.
      */
-    private static List<Result<?>> results(final Slice slice, final IterationResult iteration) {
+    private List<Result<?>> results(final Slice slice, final IterationResult iteration) {
         final double measuredNs = SliceSum.timeNs(
                 iteration.getPrimaryResult(),
                 iteration.getMetadata().getMeasuredOps(),
                 iteration.getBenchmarkParams().getTimeUnit());
-        return List.of(
+        final List<Result<?>> results = new ArrayList<>(List.of(
                 result(Slices.DURATION, measuredNs > 0 ? Math.round(measuredNs) : slice.durationNs),
-                result(Slices.BOUNDARY, slice.boundaryNs));
+                result(Slices.BOUNDARY, slice.boundaryNs)));
+        if (slices.stream().anyMatch(each -> each.coreToCoreNs > 0)) {
+            results.add(result(Slices.CORE_TO_CORE, slice.coreToCoreNs));
+        }
+        if (slice.medianNs > 0) {
+            results.add(result(Slices.MEDIAN, slice.medianNs));
+        }
+        return results;
     }
 
     private static Result<?> result(final String label, final long valueNs) {

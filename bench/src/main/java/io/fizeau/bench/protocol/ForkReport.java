@@ -52,6 +52,15 @@ public final class ForkReport {
 
     /** Reads and deletes the report of a fork that has ended. The report of a plain JMH benchmark is empty. */
     public static ForkReport take(final Path file) {
+        return read(file, true);
+    }
+
+    /** Reads what a running fork has reported so far. */
+    public static ForkReport peek(final Path file) {
+        return read(file, false);
+    }
+
+    private static ForkReport read(final Path file, final boolean shouldDelete) {
         final ForkReport report = new ForkReport(Optional.empty(), new TreeMap<>());
         try {
             if (Files.exists(file)) {
@@ -63,7 +72,9 @@ public final class ForkReport {
                 content.properties()
                         .forEach(note -> report.put(
                                 new Note(note.getKey()), note.getValue().asText()));
-                Files.delete(file);
+                if (shouldDelete) {
+                    Files.delete(file);
+                }
             }
         } catch (final IOException e) {
             report.put(Notes.UNREADABLE_REPORT, "unavailable: " + e.getMessage());

@@ -32,6 +32,9 @@ public enum Bottleneck {
     WAKE_UPS("wake-ups", "compare with a transport that busy-polls"),
     /** The kernel's work for the messages. */
     SYSTEM_CALLS("system calls", "compare with shared memory"),
+    /** The transfers of cache lines between the CPUs of client and server. */
+    CACHE_COHERENCE(
+            "cache coherence", "pin both sides to cores that share a cache, with -p clientCpu and -p serverCpu"),
     /** The stop-the-world pauses of a garbage collector. */
     GC_PAUSES("GC pauses", "allocate less, or try another collector with --jvm-args"),
     /** The pauses of other VM operations. */

@@ -49,6 +49,9 @@ final class CommonRules {
     /** A thread that shares its CPU with another busy one waits for half of the time. */
     private static final double LONG_RUN_QUEUE = 0.3;
 
+    /** Compilers that use less of a CPU do not distort the other counters. */
+    private static final double BUSY_JIT = 0.1;
+
     private CommonRules() {}
 
     static Optional<Diagnosis> emulator(final Evidence row) {
@@ -70,7 +73,10 @@ final class CommonRules {
         final Counter wait = isServer ? SERVER_RUN_QUEUE : CLIENT_RUN_QUEUE;
         if (row.get(wait) >= LONG_RUN_QUEUE
                 && row.sum(CLIENT_RUN_QUEUE, SERVER_RUN_QUEUE) - row.sum(Counter.JIT) < LONG_RUN_QUEUE) {
-            return Optional.of(new Diagnosis(Bottleneck.UNKNOWN, "the JIT compilers still competed for the CPUs"));
+            return Diagnosis.when(
+                    row.get(Counter.JIT) >= BUSY_JIT,
+                    Bottleneck.UNKNOWN,
+                    "the JIT compilers still competed for the CPUs");
         }
         return Diagnosis.when(
                 row.get(wait) >= LONG_RUN_QUEUE,

@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.metric.CoreToCoreSample;
 import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.suite.Metric;
@@ -12,6 +13,8 @@ public enum Counter {
     MESSAGE_INTERVAL("messages:interval", "ns"),
     /** The time to write and check a message of a stream without any transport. */
     HARNESS_TIME("harness:time.norm", "ns/op"),
+    /** The fraction of p50, or of the time per message, that cache line transfers take. It is derived from the {@link CoreToCoreSample}s. */
+    CORE_TO_CORE(Metrics.fraction("host:coreToCore")),
     /** The connections of the client. */
     CONNECTIONS("client:connections", "connections"),
     /** The subscribers to which the server sends a copy of each message; absent if it only responds or consumes. */
@@ -30,9 +33,11 @@ public enum Counter {
     PROCESS_CPU(Metrics.PROCESS_CPU),
     /** The time in which the sending thread ran, except for its waiting; or the busy time of its library's threads, if that is more. */
     CLIENT_BUSY(Metrics.fraction("client:busy")),
+    /** The sum of those two; absent unless the library has threads. */
+    CLIENT_THREADS_BUSY(Metrics.fraction("client:threadsBusy")),
     /** The time of the handler's thread outside empty polls, or its CPU time if it blocks. A library's threads count likewise. */
     SERVER_BUSY(Metrics.fraction("server:busy")),
-    /** The time in which the sending thread was runnable without a CPU. */
+    /** The time in which the sending thread was runnable without a CPU, unless it had yielded to its library's threads. */
     CLIENT_RUN_QUEUE(Metrics.fraction("client:runQueue")),
     /** The same for the handler's thread. */
     SERVER_RUN_QUEUE(Metrics.fraction("server:runQueue")),

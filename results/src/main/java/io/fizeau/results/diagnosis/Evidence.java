@@ -1,11 +1,13 @@
 package io.fizeau.results.diagnosis;
 
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.CoreToCoreSample;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.EnumMap;
 import java.util.Map;
@@ -39,7 +41,13 @@ record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
         counters.compute(
                 Counter.WAKE_UPS,
                 (counter, value) -> value == null || value.isNaN() ? counters.get(Counter.CONTEXT_SWITCHES) : value);
-        return new Evidence(load(row, suite), TailLatency.of(row, compared), counters);
+        final Load load = load(row, suite);
+        counters.put(
+                Counter.CORE_TO_CORE,
+                load == Load.SATURATING
+                        ? CoreToCoreSample.fractionOfInterval(CoreToCoreSample.of(row, Metrics.THROUGHPUT))
+                        : CoreToCoreSample.fractionOfLatency(CoreToCoreSample.of(row, Metrics.P50)));
+        return new Evidence(load, TailLatency.of(row, compared), counters);
     }
 
     private static Load load(final Row row, final SuiteDescriptor suite) {

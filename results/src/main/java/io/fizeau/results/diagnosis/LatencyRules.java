@@ -38,6 +38,7 @@ final class LatencyRules {
     /** The first rule that applies decides. */
     static final List<Function<Evidence, Optional<Diagnosis>>> BY_PRECEDENCE = List.of(
             LatencyRules::environment,
+            LatencyRules::cacheCoherence,
             LatencyRules::oneSide,
             row -> badSubscriber(row, 0.5).filter(found -> !dominates(row, workNs(row))),
             LatencyRules::window,
@@ -62,6 +63,9 @@ final class LatencyRules {
 
     /** The fraction of a closed loop's time from which busy threads, and not waits, explain its latency. */
     private static final double DOMINANT_BUSY_FRACTION = 0.6;
+
+    /** The probe moves one cache line each way. A transport also moves its positions, and a message may span two lines. */
+    private static final double MIN_CORE_TO_CORE_FRACTION = 0.4;
 
     /** Both sides pay for the transport. One is the limit if it has this many times the work of the other. */
     private static final double ASYMMETRY = 3;
@@ -166,6 +170,15 @@ final class LatencyRules {
                         + row.text(MEDIAN_LATENCY));
     }
 
+    /** A thread that waits for a cache line counts as busy, so this rule precedes that of a busy side. */
+    private static Optional<Diagnosis> cacheCoherence(final Evidence row) {
+        return Diagnosis.when(
+                row.load() == Load.CLOSED_LOOP && row.get(Counter.CORE_TO_CORE) >= MIN_CORE_TO_CORE_FRACTION,
+                Bottleneck.CACHE_COHERENCE,
+                "the round trip of one cache line between the two CPUs takes " + row.text(Counter.CORE_TO_CORE)
+                        + " of p50");
+    }
+
     private static Optional<Diagnosis> oneSide(final Evidence row) {
         final boolean isServer = row.get(SERVER_BUSY) > row.get(CLIENT_BUSY);
         final double busy = row.get(isServer ? SERVER_BUSY : CLIENT_BUSY);
@@ -230,12 +243,12 @@ final class LatencyRules {
                 "threads block and wake " + row.text(WAKE_UPS) + " times per round trip");
     }
 
+    /** The two sides overlap: a send returns only after its peer has the message. So half of their CPU time can fill a round trip. */
     private static Optional<Diagnosis> systemCalls(final Evidence row) {
         final double kernelShare = row.get(KERNEL_TIME) / row.sum(KERNEL_TIME, USER_TIME);
         return Diagnosis.when(
                 row.load() == Load.CLOSED_LOOP
-                        && kernelShare >= CommonRules.MOSTLY_KERNEL
-                        && row.get(CLIENT_BUSY) + row.get(SERVER_BUSY) >= DOMINANT_BUSY_FRACTION,
+                        && kernelShare * (row.get(CLIENT_BUSY) + row.get(SERVER_BUSY)) >= DOMINANT_BUSY_FRACTION,
                 Bottleneck.SYSTEM_CALLS,
                 Math.round(100 * kernelShare) + "% of the CPU time is in the kernel");
     }

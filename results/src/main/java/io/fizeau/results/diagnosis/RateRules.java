@@ -34,9 +34,11 @@ final class RateRules {
             RateRules::loss,
             CommonRules::cpuShortage,
             RateRules::ownLoop,
+            RateRules::cacheCoherence,
             RateRules::server,
             CommonRules::generator,
-            RateRules::client);
+            RateRules::client,
+            RateRules::clientThreads);
 
     private static final double FULL_LINK = 0.9;
 
@@ -79,6 +81,11 @@ final class RateRules {
 
     /** Twice the window gives twice the rate if it is the only limit. A cluster that saturates below 85% of the window gains less than this. */
     private static final double MIN_WINDOW_GAIN = 1.7;
+
+    /** A client that is idle for this much longer than its server waits for credits. Stalls alone cause less. */
+    private static final double MIN_CLIENT_WAIT = 0.15;
+
+    private static final double MIN_CORE_TO_CORE_FRACTION = 0.5;
 
     private RateRules() {}
 
@@ -182,10 +189,19 @@ final class RateRules {
                         + " that Fizeau needs to write and check one");
     }
 
+    /** A thread that waits for a cache line counts as busy, so this rule precedes those of a busy side. */
+    private static Optional<Diagnosis> cacheCoherence(final Evidence row) {
+        return Diagnosis.when(
+                row.get(Counter.CORE_TO_CORE) >= MIN_CORE_TO_CORE_FRACTION,
+                Bottleneck.CACHE_COHERENCE,
+                "a message took " + row.text(Counter.CORE_TO_CORE)
+                        + " less time while the core-to-core latency was low");
+    }
+
     /** A server that finds a few messages in every poll is never idle either. It is the limit only if it holds the client back. */
     private static Optional<Diagnosis> server(final Evidence row) {
         final boolean holdsBack = queuesBeyondClient(row)
-                || row.get(CLIENT_BUSY) < CommonRules.SATURATED
+                || row.get(CLIENT_BUSY) < Math.max(CommonRules.SATURATED, row.get(SERVER_BUSY) - MIN_CLIENT_WAIT)
                 || row.get(WINDOW_LIMITED) >= BACK_PRESSURED_TIME_FRACTION
                 || row.get(SOCKET_DROPS) >= HEAVY_LOSS * row.get(PACKETS);
         return CommonRules.side(row, true, row.get(SERVER_BUSY) >= CommonRules.SATURATED && holdsBack);
@@ -198,6 +214,19 @@ final class RateRules {
                 row.get(CLIENT_BUSY) >= CommonRules.SATURATED
                         && !queuesBeyondClient(row)
                         && row.sum(WINDOW_LIMITED) < BACK_PRESSURED_TIME_FRACTION);
+    }
+
+    /** A sending thread and its library's writer can take turns, so that neither is saturated. */
+    private static Optional<Diagnosis> clientThreads(final Evidence row) {
+        return Diagnosis.when(
+                row.get(Counter.CLIENT_THREADS_BUSY) >= CommonRules.SATURATED
+                        && row.get(SERVER_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION
+                        && !row.isFanOut()
+                        && row.sum(RTT) == 0
+                        && row.sum(WINDOW_LIMITED) < BACK_PRESSURED_TIME_FRACTION,
+                Bottleneck.SENDER,
+                "the sending thread and its library's threads are " + row.text(Counter.CLIENT_THREADS_BUSY)
+                        + " busy together, the server " + row.text(SERVER_BUSY));
     }
 
     /** Returns whether the backlog of an open loop consists of messages that the client has sent. */

@@ -164,6 +164,9 @@ public final class Notes {
     /** Why the coordinator could not read the fork's report. */
     public static final Note UNREADABLE_REPORT = new Note("notes");
 
+    /** The round trip of a cache line between the CPUs of client and server, just after a fork without slices. */
+    public static final Note CORE_TO_CORE_NS = new Note("coreToCoreNs");
+
     /** The fork's resident memory, if the fork knows it. */
     public static final Note RESIDENT_BYTES = new Note("residentBytes");
 

@@ -12,6 +12,12 @@ public final class Slices {
     /** The secondary result with the time from the end of the group's previous slice to the start of a slice's lead-in. */
     public static final String BOUNDARY = "slice:boundary";
 
+    /** The secondary result with the round trip of a cache line between the CPUs of client and server, just after a slice. */
+    public static final String CORE_TO_CORE = "slice:coreToCore";
+
+    /** The secondary result with the median of a slice's round trips. */
+    public static final String MEDIAN = "slice:median";
+
     private Slices() {}
 
     /** Returns whether a fork was time-sliced. */

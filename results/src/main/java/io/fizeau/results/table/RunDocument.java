@@ -118,6 +118,8 @@ final class RunDocument {
         headerLines.addAll(JvmSummary.of(run));
         JvmSummary.ownSettings(run).forEach(headerLines::add);
         headerLines.addAll(header.lines());
+        LabeledText.of("caches", List.of(new CoreToCoreText(evaluation).steadyLatency()))
+                .forEach(headerLines::add);
         final List<DocumentTable> tables = new ArrayList<>();
         for (final List<Scenario> scenarios : scenariosBySuite(evaluation)) {
             tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios).grid(footnotes)));
@@ -174,6 +176,7 @@ final class RunDocument {
         LabeledText.of("note", DerivedSettings.identicalRows(evaluation)).forEach(lines::add);
         DerivedSettings.lines(run).forEach(lines::add);
         LabeledText.of("replay", replayCoverage()).forEach(lines::add);
+        LabeledText.of("note", new CoreToCoreText(evaluation).changes()).forEach(lines::add);
         lines.addAll(LabeledText.byReason(
                 "skipped", skippedTransports.stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
         lines.addAll(TransportSettings.notes(evaluation));

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.document.OutputFormat;
+import io.fizeau.results.metric.CoreToCoreSample;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.table.RunTable;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,6 +31,7 @@ class TimeSlicesTest {
 
     private final SplittableRandom random = new SplittableRandom(1);
     private double p99Ns = 1e5;
+    private String sliceResults = "";
 
     @TempDir
     Path folder;
@@ -126,6 +129,46 @@ class TimeSlicesTest {
         assertThat(rate).isCloseTo(800 / 1.58, withinPercentage(0.01));
     }
 
+    @Test
+    void shouldGiveTheValuesOfEachStateIfTheCoreToCoreLatencyChanges() {
+        String text = withCoreToCore(cycle -> cycle < 10 ? 120 : 520);
+
+        assertThat(text)
+                .containsOnlyOnce("core-to-core latency between 120 ns and 520 ns (75% of the time)")
+                .contains("aeron-ipc 210 ns and 610 ns.")
+                .doesNotContain("tcp-nio 10.1 us and");
+        assertThat(RunReader.read(folder).rows())
+                .map(row -> CoreToCoreSample.fractionOfLatency(CoreToCoreSample.of(row, Metrics.P50)))
+                .containsExactlyInAnyOrder(520.0 / 10_520, 520.0 / 610);
+    }
+
+    @Test
+    void shouldIgnoreASmallOrRareChangeOfTheCoreToCoreLatency() {
+        assertThat(withCoreToCore(cycle -> cycle == 7 ? 120 : 400 + 5 * cycle))
+                .contains("core-to-core latency: 498 ns")
+                .doesNotContain("The host changed");
+    }
+
+    private String withCoreToCore(IntToDoubleFunction latencyNs) {
+        RunFolderBuilder run =
+                new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("aeron-ipc", "spinning");
+        for (int round = 0; round < 6; round++) {
+            for (String transport : List.of("tcp-nio", "aeron-ipc")) {
+                double workNs = transport.equals("tcp-nio") ? 10_000 : 90;
+                sliceResults = ", \"%s\": %s, \"%s\": %s"
+                        .formatted(
+                                Slices.CORE_TO_CORE,
+                                result("ns", latencyNs),
+                                Slices.MEDIAN,
+                                result("ns", cycle -> workNs + latencyNs.applyAsDouble(cycle)));
+                fork(run, round, transport, workNs + 520, workNs + 520);
+            }
+        }
+        return OutputFormat.TEXT
+                .render(RunTable.of(RunReader.read(run.write())), false)
+                .replaceAll("\\s+", " ");
+    }
+
     private RunFolderBuilder roundTrips(double ratio) {
         RunFolderBuilder run =
                 new RunFolderBuilder(folder).transport("tcp-nio", "spinning").transport("aeron-udp", "spinning");
@@ -138,7 +181,7 @@ class TimeSlicesTest {
 
     private void fork(RunFolderBuilder run, int round, String transport, double lowLatencyNs, double highLatencyNs) {
         double medianNs = (round % 2 == 0 ? lowLatencyNs : highLatencyNs) * (1 + 0.002 * random.nextGaussian());
-        String secondary = "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> 20e6)
+        String secondary = "{\"" + Slices.DURATION + "\": " + result("ns", cycle -> 20e6) + sliceResults
                 + ", \"service:p50\": " + scalar(medianNs)
                 + ", \"service:p99\": " + scalar(p99Ns)
                 + ", \"service:p99.9\": " + scalar(2 * p99Ns)

@@ -15,6 +15,7 @@ public final class LatencyRecorder {
     private final @Nullable LatencyCounts riseStarts;
     private final @Nullable LatencyCounts riseEnds;
     private final TimelineRecorder timeline = new TimelineRecorder();
+    private int[] earlierCounts = {}; // written by takeRecentMedianNs
     private int previousIndex;
     private int slowestIndex; // used by recordConcurrent, as is the next field
     private long slowestReceivedNs = Long.MIN_VALUE;
@@ -133,7 +134,19 @@ public final class LatencyRecorder {
         return riseStarts.countUpTo(index) - riseEnds.countUpTo(index);
     }
 
+    /**
+     * Returns the median of the values since the previous call or reset, which stay recorded; 0 if there are none. Takes tens of
+     * microseconds, and allocates only at the first call.
+     */
+    public long takeRecentMedianNs() {
+        if (earlierCounts.length == 0) {
+            earlierCounts = new int[values.counts.length];
+        }
+        return values.medianSince(earlierCounts);
+    }
+
     private void resetSequence() {
+        Arrays.fill(earlierCounts, 0);
         timeline.reset();
         previousIndex = 0;
         slowestIndex = 0;
@@ -210,6 +223,20 @@ public final class LatencyRecorder {
                 index++;
             }
             return index;
+        }
+
+        /** Returns the median of what was added to a copy of the counts, and updates the copy. */
+        long medianSince(final int[] copy) {
+            long rank = 0;
+            for (int index = 0; index < counts.length; index++) {
+                rank += counts[index] - copy[index];
+            }
+            int index = 0;
+            for (long total = (long) counts[0] - copy[0]; 2 * total < rank; total += counts[index] - copy[index]) {
+                index++;
+            }
+            System.arraycopy(counts, 0, copy, 0, counts.length);
+            return value(index);
         }
 
         /** Discards the counts without allocating. */

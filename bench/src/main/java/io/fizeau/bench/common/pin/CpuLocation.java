@@ -24,7 +24,7 @@ record CpuLocation(
     }
 
     /** Describes the distance to another CPU, such as {@code different sockets}. */
-    String describeDistance(final CpuLocation other) {
+    String describeDistance(final CpuLocation other, final boolean isVirtual) {
         if (socket != other.socket) {
             return "different sockets";
         }
@@ -33,6 +33,9 @@ record CpuLocation(
         }
         if (core.equals(other.core)) {
             return "same core";
+        }
+        if (isVirtual) {
+            return "the hypervisor chooses their caches";
         }
         return l3.size() == 0 ? "L3 cache unknown" : hasOtherL3(other) ? "different L3 caches" : "shared L3 cache";
     }

@@ -184,7 +184,7 @@ public record CpuPlacement(
         final CpuLocation clientLocation = topology.locate(client.getAsInt());
         final CpuLocation serverLocation = topology.locate(server.getAsInt());
         return "client on " + clientLocation.describe() + ", server on " + serverLocation.describe() + "; "
-                + clientLocation.describeDistance(serverLocation);
+                + clientLocation.describeDistance(serverLocation, topology.isVirtual());
     }
 
     /** Returns the CPU number, or {@value #NONE} if empty. */

@@ -84,6 +84,11 @@ public final class CpuTopology {
                 Integer.toString(coreCount(allowedCpus)));
     }
 
+    /** Returns whether a hypervisor can move the CPUs, so that their caches need not be those that sysfs describes. */
+    boolean isVirtual() {
+        return (' ' + files.readField("/proc/cpuinfo", "flags") + ' ').contains(" hypervisor ");
+    }
+
     CpuLocation locate(final int cpu) {
         return locations.computeIfAbsent(cpu, this::read);
     }

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.doctor;
 
 import io.fizeau.bench.common.host.ClockProbe;
 import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.common.pin.CoreToCoreLatency;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.IsolatedCpus;
@@ -34,6 +35,7 @@ import java.util.stream.IntStream;
  * @param files the system files of the host.
  */
 public record Diagnostics(Map<String, String> host, HostFiles files) {
+    private static final int CORE_TO_CORE_SAMPLES = 60;
     private static final Duration STALL_SPIN_DURATION = Duration.ofMillis(1_500);
     private static final String STALLS = "host stalls";
     private static final Duration LOAD_SPIN_DURATION = Duration.ofMillis(250);
@@ -184,8 +186,11 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     }
 
     private static DiagnosticFinding measureCoreToCore() {
-        final long roundTripNs = CoreToCoreLatency.medianRoundTripNs(
-                CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, CpuAffinity.allowed()));
+        final CpuPlacement cpus = CpuPlacement.choose(CpuPlacement.AUTO, CpuPlacement.AUTO, CpuAffinity.allowed());
+        final long roundTripNs = cpus.client().isEmpty() || cpus.server().isEmpty()
+                ? 0
+                : CoreToCoreLatency.roundTripNs(
+                        cpus.client().getAsInt(), cpus.server().getAsInt(), CORE_TO_CORE_SAMPLES);
         return DiagnosticFinding.ok(
                 "core-to-core latency",
                 roundTripNs == 0

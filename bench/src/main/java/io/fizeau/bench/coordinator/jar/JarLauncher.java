@@ -125,7 +125,8 @@ final class JarLauncher implements ForkLauncher {
                 () -> start(fork, directory, settings, jvm),
                 timeout,
                 timeout,
-                Duration.ZERO);
+                Duration.ZERO,
+                () -> 0);
     }
 
     /** A fixed warm-up would get less CPU time than under JMH, and threads that lack a CPU would take other branches. */

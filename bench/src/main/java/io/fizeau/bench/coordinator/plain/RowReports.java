@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.common.pin.CoreToCoreLatency;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.protocol.ForkReport;
@@ -54,6 +55,7 @@ final class RowReports implements AutoCloseable {
     ReportedFork collect(final BenchmarkResult fork) {
         return reports.computeIfAbsent(fork, any -> {
             final ForkReport report = ForkReport.take(file());
+            report.putAll(CoreToCoreLatency.noteAfterFork(report.notes()));
             link.ifPresent(used -> report.putAll(used.afterFork()));
             return new ReportedFork(report.notes(), report.findings());
         });

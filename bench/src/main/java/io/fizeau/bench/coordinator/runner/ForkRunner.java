@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.common.pin.CoreToCoreLatency;
 import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.common.settings.BenchProperties;
@@ -54,6 +55,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -213,7 +215,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         final ForkOutcome outcome = fork.outcome().withNotes(link.afterFork());
         final RunResult result = outcome.result();
         if (result != null) {
-            return outcome.withResult(MemoizedResults.memoize(result), "");
+            return outcome.withNotes(CoreToCoreLatency.noteAfterFork(outcome.notes()))
+                    .withResult(MemoizedResults.memoize(result), "");
         }
         if (!hasExitedInTime) {
             return outcome.withResult(null, ForkOutcome.timeoutReason("the fork", timeout));
@@ -263,7 +266,19 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                                 outcomes),
                 timeout,
                 iterationTimeout(row),
-                slicing.sliceTime());
+                slicing.sliceTime(),
+                coreToCoreProbe(notes.file(index)));
+    }
+
+    /** A fork reports its CPUs before its first slice. */
+    private static LongSupplier coreToCoreProbe(final Path notesFile) {
+        final Map<Note, String> reported = new HashMap<>();
+        return () -> {
+            if (reported.isEmpty()) {
+                reported.putAll(ForkReport.peek(notesFile).notes());
+            }
+            return CoreToCoreLatency.roundTripNs(reported);
+        };
     }
 
     @Override

@@ -174,6 +174,11 @@ public final class ClosedLoop implements AutoCloseable {
         return serviceTimes.drain();
     }
 
+    /** Returns {@link LatencyRecorder#takeRecentMedianNs} of the round-trip times. */
+    public long takeRecentMedianNs() {
+        return serviceTimes.takeRecentMedianNs();
+    }
+
     /** Returns {@link LatencyRecorder#tailEpisodes} of the round-trip times since the last {@link #drainServiceTimes}. */
     public long tailEpisodes(final double percentile) {
         return serviceTimes.tailEpisodes(percentile);

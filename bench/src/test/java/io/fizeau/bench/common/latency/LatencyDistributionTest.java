@@ -37,6 +37,23 @@ class LatencyDistributionTest {
     }
 
     @Test
+    void shouldTakeTheMedianOfEachSliceAndKeepItsValues() {
+        final LatencyRecorder recorder = LatencyRecorder.withoutEpisodes();
+        for (final long medianNs : new long[] {600, 200, 610}) {
+            recorder.record(medianNs - 50);
+            recorder.record(medianNs);
+            recorder.record(100 * medianNs);
+
+            assertThat(recorder.takeRecentMedianNs()).isBetween(medianNs - 4, medianNs + 4);
+        }
+        assertThat(recorder.takeRecentMedianNs()).isZero();
+        assertThat(recorder.drain().histogram().getTotalCount()).isEqualTo(9);
+
+        recorder.record(100);
+        assertThat(recorder.takeRecentMedianNs()).isEqualTo(100);
+    }
+
+    @Test
     void shouldCountOnePreemptionAsOneEpisode() {
         final LatencyRecorder recorder = LatencyRecorder.withEpisodes();
         for (int i = 0; i < 100_000; i++) {

@@ -66,6 +66,15 @@ class CpuTopologyTest {
     }
 
     @Test
+    void shouldNotTrustTheCachesOfAVirtualMachine() {
+        CpuTopology topology = sysfs().cores(2, 1, core -> 0, core -> 0)
+                .write("../../proc/cpuinfo", "flags\t\t: fpu hypervisor sse")
+                .topology();
+
+        assertThat(describe("0", "1", CpuSet.of(0, 1), topology)).endsWith("the hypervisor chooses their caches");
+    }
+
+    @Test
     void shouldReportADistanceThatTheAllowedCpusForce() {
         CpuTopology topology =
                 sysfs().cores(32, 2, core -> core / 16, core -> core / 4).topology();

@@ -1,0 +1,153 @@
+package io.fizeau.results.table;
+
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.CoreToCoreSample;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.run.Notes;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.stats.Summary;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SuiteDescriptor;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.DoublePredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the core-to-core latency of a run, and the rows that changed with it. Immutable. */
+final class CoreToCoreText {
+    /** A rarer state hardly affects a result, and may be an error of the probe. */
+    private static final double MIN_STATE_FRACTION = 0.05;
+
+    /** The speed of a shared host varies by less than this between the two groups of slices. */
+    private static final double MIN_VALUE_RATIO = 1.25;
+
+    private final RunEvaluation evaluation;
+
+    /** The rows without an emulated link, by their pair of CPUs. Another pair is the user's choice, and no change. */
+    private final Collection<List<ScenarioMember>> groups;
+
+    CoreToCoreText(final RunEvaluation evaluation) {
+        this.evaluation = evaluation;
+        this.groups = evaluation.scenarios().stream()
+                .flatMap(scenario -> scenario.members().stream())
+                .filter(member -> !samples(member).isEmpty()
+                        && member.row()
+                                .successfulForks()
+                                .get(0)
+                                .note(Notes.LINK)
+                                .isEmpty())
+                .collect(Collectors.groupingBy(member -> cpus(member.row()), LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private static List<String> cpus(final Row row) {
+        return Stream.of(Notes.CPU.client(), Notes.CPU.server())
+                .map(row.successfulForks().get(0)::note)
+                .toList();
+    }
+
+    /** Returns the latency of each pair of CPUs that kept it; empty if there is none. */
+    String steadyLatency() {
+        final String values = groups.stream()
+                .map(CoreToCoreText::sortedLatenciesNs)
+                .filter(latenciesNs -> stateBoundaryNs(latenciesNs).isEmpty())
+                .map(latenciesNs -> NumberFormats.duration(median(latenciesNs, any -> true)))
+                .collect(Collectors.joining(" and "));
+        return values.isEmpty() ? "" : "core-to-core latency: " + values + " per round trip";
+    }
+
+    /** Returns a note for each pair of CPUs whose latency changed twofold. */
+    List<String> changes() {
+        return groups.stream().flatMap(members -> change(members).stream()).toList();
+    }
+
+    private Optional<String> change(final List<ScenarioMember> members) {
+        final double[] latenciesNs = sortedLatenciesNs(members);
+        final OptionalDouble boundary = stateBoundaryNs(latenciesNs);
+        if (boundary.isEmpty()) {
+            return Optional.empty();
+        }
+        final double boundaryNs = boundary.getAsDouble();
+        final double farFraction = (double)
+                        Arrays.stream(latenciesNs).filter(ns -> ns > boundaryNs).count()
+                / latenciesNs.length;
+        final Map<String, List<String>> valuesByScenario = new LinkedHashMap<>();
+        for (final ScenarioMember member : members) {
+            valuesByState(member, boundaryNs)
+                    .ifPresent(text -> valuesByScenario
+                            .computeIfAbsent(evaluation.scenario(member.key()).fullTitle(), any -> new ArrayList<>())
+                            .add(text));
+        }
+        return Optional.of("The host changed the core-to-core latency between "
+                + NumberFormats.duration(median(latenciesNs, ns -> ns <= boundaryNs)) + " and "
+                + NumberFormats.duration(median(latenciesNs, ns -> ns > boundaryNs)) + " ("
+                + Math.round(100 * farFraction) + "% of the time), and the tables mix both states. "
+                + (valuesByScenario.isEmpty()
+                        ? "No row was seen to depend on it."
+                        : valuesByScenario.entrySet().stream()
+                                .map(scenario ->
+                                        scenario.getKey() + ": " + String.join(", ", scenario.getValue()) + '.')
+                                .collect(Collectors.joining(" "))));
+    }
+
+    private static Optional<String> valuesByState(final ScenarioMember member, final double boundaryNs) {
+        final double near = medianValue(member, ns -> ns <= boundaryNs);
+        final double far = medianValue(member, ns -> ns > boundaryNs);
+        final Metric metric = metric(member);
+        return Math.max(near / far, far / near) >= MIN_VALUE_RATIO
+                ? Optional.of(member.name() + ' ' + MetricValue.of(metric, near).text() + " and "
+                        + MetricValue.of(metric, far).text())
+                : Optional.empty();
+    }
+
+    private static double medianValue(final ScenarioMember member, final DoublePredicate isInState) {
+        return Summary.of(samples(member).stream()
+                        .filter(sample -> isInState.test(sample.latencyNs()))
+                        .mapToDouble(CoreToCoreSample::value)
+                        .toArray())
+                .median();
+    }
+
+    /** Returns the latency that separates two states; empty if there was only one. */
+    private static OptionalDouble stateBoundaryNs(final double[] sortedNs) {
+        final int rareCount = (int) (MIN_STATE_FRACTION * sortedNs.length);
+        final double boundaryNs = Math.sqrt(sortedNs[rareCount] * sortedNs[sortedNs.length - 1 - rareCount]);
+        return sortedNs[sortedNs.length - 1 - rareCount] >= CoreToCoreSample.MIN_STATE_RATIO * sortedNs[rareCount]
+                        && median(sortedNs, ns -> ns > boundaryNs)
+                                >= CoreToCoreSample.MIN_STATE_RATIO * median(sortedNs, ns -> ns <= boundaryNs)
+                ? OptionalDouble.of(boundaryNs)
+                : OptionalDouble.empty();
+    }
+
+    private static double median(final double[] values, final DoublePredicate isIncluded) {
+        return Summary.of(Arrays.stream(values).filter(isIncluded).toArray()).median();
+    }
+
+    private static double[] sortedLatenciesNs(final List<ScenarioMember> members) {
+        return members.stream()
+                .flatMap(member -> samples(member).stream())
+                .mapToDouble(CoreToCoreSample::latencyNs)
+                .sorted()
+                .toArray();
+    }
+
+    private static List<CoreToCoreSample> samples(final ScenarioMember member) {
+        return CoreToCoreSample.of(member.row(), metric(member));
+    }
+
+    private static Metric metric(final ScenarioMember member) {
+        return member.row().suite().filter(SuiteDescriptor::messageLatency).isPresent()
+                ? Metrics.P50
+                : Metrics.THROUGHPUT;
+    }
+}
