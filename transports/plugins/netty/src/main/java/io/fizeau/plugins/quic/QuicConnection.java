@@ -360,7 +360,8 @@ final class QuicConnection extends LoopConnection {
     @Override
     protected void resumeReading() {
         isPaused = false;
-        streams.forEach(stream -> stream.config().setAutoRead(true));
+        // A stream reads at once, which can pause the connection again.
+        streams.forEach(stream -> stream.config().setAutoRead(!isPaused));
     }
 
     /** The last handler of a stream's pipeline. */
