@@ -132,6 +132,16 @@ public final class TlsContexts {
         return clientContext;
     }
 
+    /** Returns the context of one side, for a library that creates its own engines. It must apply the {@link #parameters}. */
+    public SSLContext context(final boolean isAccepted) {
+        return isAccepted ? serverContext : clientContext;
+    }
+
+    /** Returns new parameters for one side. Their cipher suites are null if the provider's defaults apply. */
+    public SSLParameters parameters(final boolean isAccepted) {
+        return isAccepted ? serverParameters() : clientParameters();
+    }
+
     /** Returns new server parameters: TLS 1.3 only, with client authentication if {@link #CLIENT_AUTH} is set. */
     private SSLParameters serverParameters() {
         final SSLParameters parameters = clientParameters();
@@ -156,12 +166,12 @@ public final class TlsContexts {
     public SSLEngine newEngine(final boolean isAccepted, final String... applicationProtocols) {
         final SSLEngine engine = resumes && !isAccepted
                 ? clientContext.createSSLEngine(nextSessionHost(), 1)
-                : (isAccepted ? serverContext : clientContext).createSSLEngine();
+                : context(isAccepted).createSSLEngine();
         if (resumes && !isJdkProvider) {
             ConscryptProvider.useTickets(engine);
         }
         engine.setUseClientMode(!isAccepted);
-        final SSLParameters parameters = isAccepted ? serverParameters() : clientParameters();
+        final SSLParameters parameters = parameters(isAccepted);
         parameters.setApplicationProtocols(applicationProtocols);
         engine.setSSLParameters(parameters);
         return engine;
@@ -176,7 +186,7 @@ public final class TlsContexts {
     public SSLSocket newSocket(final Socket socket, final boolean isAccepted) throws IOException {
         // A client looks up a cached session by host and port.
         final boolean mayResume = resumes && !isAccepted;
-        if ((isAccepted ? serverContext : clientContext)
+        if (context(isAccepted)
                         .getSocketFactory()
                         .createSocket(
                                 socket, mayResume ? nextSessionHost() : null, mayResume ? socket.getPort() : -1, true)
@@ -185,7 +195,7 @@ public final class TlsContexts {
             if (resumes && !isJdkProvider) {
                 ConscryptProvider.useTickets(sslSocket);
             }
-            sslSocket.setSSLParameters(isAccepted ? serverParameters() : clientParameters());
+            sslSocket.setSSLParameters(parameters(isAccepted));
             return sslSocket;
         }
         throw new IOException("the provider's sockets are not TLS sockets");

@@ -9,12 +9,19 @@ import io.fizeau.core.transport.ThreadRole;
 import io.fizeau.plugins.loop.ChannelListener;
 import io.fizeau.plugins.loop.LoopNode;
 import io.fizeau.plugins.loop.LoopSettings;
+import io.fizeau.transports.tls.engine.TlsContexts;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
@@ -29,6 +36,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import javax.net.ssl.SSLParameters;
 
 /** A node whose gRPC servers and channels share its event loop. Each client connection has its own channel and socket. */
 final class GrpcNode extends LoopNode {
@@ -43,12 +51,20 @@ final class GrpcNode extends LoopNode {
     }
 
     private final GrpcSettings grpc;
+    private final Optional<SslContext> serverTls;
+    private final Optional<SslContext> clientTls;
     private final Optional<ExecutorService> applicationExecutor;
     private final List<Server> servers = new CopyOnWriteArrayList<>();
 
-    GrpcNode(final LoopSettings settings, final GrpcSettings grpc, final NodeContext context) {
+    GrpcNode(
+            final LoopSettings settings,
+            final GrpcSettings grpc,
+            final Optional<TlsContexts> tls,
+            final NodeContext context) {
         super(settings, context);
         this.grpc = grpc;
+        this.serverTls = tls.map(contexts -> sslContext(contexts, true));
+        this.clientTls = tls.map(contexts -> sslContext(contexts, false));
         // gRPC still submits the callbacks of its cancelled calls after the node has closed.
         this.applicationExecutor = grpc.hasApplicationExecutor()
                 ? Optional.of(new ThreadPoolExecutor(
@@ -60,6 +76,24 @@ final class GrpcNode extends LoopNode {
                         context.threads(ThreadRole.worker("application")),
                         new ThreadPoolExecutor.DiscardPolicy()))
                 : Optional.empty();
+    }
+
+    /** gRPC creates its own engines, and reads the result of ALPN only from those of Netty's contexts. */
+    private static SslContext sslContext(final TlsContexts contexts, final boolean isAccepted) {
+        final SSLParameters parameters = contexts.parameters(isAccepted);
+        return new JdkSslContext(
+                contexts.context(isAccepted),
+                !isAccepted,
+                parameters.getCipherSuites() == null ? null : List.of(parameters.getCipherSuites()),
+                IdentityCipherSuiteFilter.INSTANCE,
+                new ApplicationProtocolConfig(
+                        ApplicationProtocolConfig.Protocol.ALPN,
+                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                        ApplicationProtocolNames.HTTP_2),
+                parameters.getNeedClientAuth() ? ClientAuth.REQUIRE : ClientAuth.NONE,
+                parameters.getProtocols(),
+                false);
     }
 
     boolean ordersCalls() {
@@ -79,6 +113,7 @@ final class GrpcNode extends LoopNode {
         if (!grpc.tunesWindow()) {
             builder.flowControlWindow(grpc.windowBytes());
         }
+        serverTls.ifPresent(builder::sslContext);
         final ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(EchoService.NAME);
         if (grpc.rpcType() == RpcType.STREAM) {
             service.addMethod(EchoService.STREAM, (call, headers) -> {
@@ -102,7 +137,6 @@ final class GrpcNode extends LoopNode {
     @Override
     protected Connection startConnect(final HostPort address, final ConnectionHandler handler) {
         final NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.resolve())
-                .usePlaintext()
                 .directExecutor()
                 .offloadExecutor(Runnable::run)
                 .disableRetry()
@@ -115,6 +149,7 @@ final class GrpcNode extends LoopNode {
         if (!grpc.tunesWindow()) {
             builder.flowControlWindow(grpc.windowBytes());
         }
+        clientTls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
         final ManagedChannel channel = builder.build();
         return grpc.rpcType() == RpcType.STREAM
                 ? add(new ClientStreamConnection(this, channel, address, handler))

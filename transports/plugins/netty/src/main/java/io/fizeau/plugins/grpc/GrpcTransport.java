@@ -9,15 +9,16 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.plugins.loop.LoopTransport;
+import io.fizeau.plugins.loop.OptionalTlsTransport;
+import io.fizeau.transports.tls.engine.TlsContexts;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Plaintext gRPC over grpc-java's Netty transport. By default, client and server use the direct executor, so all callbacks run on the
+ * gRPC over grpc-java's Netty transport. By default, client and server use the direct executor, so all callbacks run on the
  * event loop. Messages are opaque bytes, so the results exclude serialisation. Stateless.
  */
-public final class GrpcTransport extends LoopTransport {
+public final class GrpcTransport extends OptionalTlsTransport {
     private static final Option<RpcType> RPC = Option.choice(
             "rpc",
             RpcType.class,
@@ -48,7 +49,7 @@ public final class GrpcTransport extends LoopTransport {
 
     @Override
     public String description() {
-        return "plaintext gRPC over Netty: a bidirectional stream, or independent calls with rpc=unary";
+        return "gRPC over Netty: a bidirectional stream, or independent calls with rpc=unary";
     }
 
     @Override
@@ -63,6 +64,9 @@ public final class GrpcTransport extends LoopTransport {
         if (settings.get(EXECUTOR) == CallbackExecutor.APPLICATION
                 && (!isInternal(settings) || settings.get(RPC) != RpcType.STREAM)) {
             throw TransportException.badRequest("grpc: executor=application needs threading=internal and rpc=stream");
+        }
+        if (settings.get(TlsContexts.RESUME)) {
+            throw TransportException.badRequest("grpc does not support resume=true: use netty or http2");
         }
         final Guarantees guarantees = super.guarantees(settings);
         if (settings.get(RPC) == RpcType.STREAM) {
@@ -86,6 +90,7 @@ public final class GrpcTransport extends LoopTransport {
                         settings.get(WINDOW),
                         !settings.isExplicit(WINDOW),
                         settings.get(EXECUTOR) == CallbackExecutor.APPLICATION),
+                tls(settings),
                 context);
     }
 

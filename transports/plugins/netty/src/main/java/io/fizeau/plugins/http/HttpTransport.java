@@ -4,26 +4,23 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.core.settings.ThreadingMode;
-import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
 import io.fizeau.core.transport.ThreadingSupport;
-import io.fizeau.plugins.loop.LoopTransport;
+import io.fizeau.plugins.loop.OptionalTlsTransport;
 import io.fizeau.transports.socket.SocketOptions;
-import io.fizeau.transports.tls.engine.TlsContexts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
  * Sends each message as the content of one POST. The response is 200 with one message, or 204 without. So the transport is not
  * {@link Guarantee#DUPLEX}. Stateless.
  */
-abstract class HttpTransport extends LoopTransport {
+abstract class HttpTransport extends OptionalTlsTransport {
     static final Option<Duration> REQUEST_TIMEOUT = Option.duration(
             "requestTimeout",
             Duration.ofSeconds(30),
@@ -35,8 +32,6 @@ abstract class HttpTransport extends LoopTransport {
     static final Option<Integer> MAX_CONNECTIONS =
             Option.integer("maxConnections", 16_384, 1, 1 << 20, "the maximum number of a server's connections");
 
-    private static final Option<Boolean> TLS = Option.flag("tls", false, "use TLS 1.3");
-
     final boolean isHttp2;
 
     HttpTransport(final boolean isHttp2) {
@@ -46,8 +41,6 @@ abstract class HttpTransport extends LoopTransport {
     @Override
     public List<Option<?>> options() {
         final List<Option<?>> options = new ArrayList<>(super.options());
-        options.add(TLS);
-        options.addAll(TlsContexts.options());
         options.addAll(List.of(
                 REQUEST_TIMEOUT, MAX_HEADER, MAX_CONNECTIONS, SocketOptions.SEND_BUFFER, SocketOptions.RECEIVE_BUFFER));
         return List.copyOf(options);
@@ -56,8 +49,7 @@ abstract class HttpTransport extends LoopTransport {
     @Override
     public final Guarantees guarantees(final Settings settings) {
         final Guarantees ordered = super.guarantees(settings).with(Guarantee.REJECTS_GARBAGE);
-        final Guarantees guarantees = isOrdered(settings) ? ordered : ordered.without(Guarantee.ORDERED);
-        return settings.get(TLS) ? guarantees.with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED) : guarantees;
+        return isOrdered(settings) ? ordered : ordered.without(Guarantee.ORDERED);
     }
 
     /** Returns whether messages are delivered in the order in which their requests began. */
@@ -70,17 +62,6 @@ abstract class HttpTransport extends LoopTransport {
         return new ThreadingSupport(Set.of(ThreadingMode.CALLER), Set.of(ThreadingMode.CALLER));
     }
 
-    @Override
-    public final Availability availability(final Settings settings) {
-        final Availability loop = super.availability(settings);
-        return loop.isAvailable() && settings.get(TLS) ? TlsContexts.availability(settings) : loop;
-    }
-
-    @Override
-    public final Optional<String> withoutSecurity(final Settings settings) {
-        return settings.get(TLS) ? Optional.of(name() + '?' + TLS.name() + "=false") : Optional.empty();
-    }
-
     /** With one request in flight, HTTP/1.1 has nothing to batch. */
     @Override
     protected final int batchBytes(final Settings settings) {
@@ -89,7 +70,6 @@ abstract class HttpTransport extends LoopTransport {
 
     @Override
     public final Node open(final Settings settings, final NodeContext context) {
-        final Optional<TlsContexts> tls = settings.get(TLS) ? Optional.of(TlsContexts.of(settings)) : Optional.empty();
-        return new HttpNode(this, loopSettings(settings), resolve(settings), tls, context);
+        return new HttpNode(this, loopSettings(settings), resolve(settings), tls(settings), context);
     }
 }

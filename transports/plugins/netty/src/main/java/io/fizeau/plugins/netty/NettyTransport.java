@@ -7,13 +7,13 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.plugins.loop.LoopTransport;
+import io.fizeau.plugins.loop.OptionalTlsTransport;
 import io.fizeau.transports.socket.SocketOptions;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Length-prefixed messages over TCP, with Netty's defaults. Stateless. */
-public final class NettyTransport extends LoopTransport {
+public final class NettyTransport extends OptionalTlsTransport {
     static final Option<Integer> HIGH_WATER_MARK = Option.bytes(
             "highWaterMark", 64 << 10, 2, 1 << 28, "unwritten bytes above which a channel is not writable");
     static final Option<Integer> LOW_WATER_MARK = Option.bytes(
@@ -63,6 +63,6 @@ public final class NettyTransport extends LoopTransport {
 
     @Override
     public Node open(final Settings settings, final NodeContext context) {
-        return new NettyNode(loopSettings(settings), resolve(settings), context);
+        return new NettyNode(loopSettings(settings), resolve(settings), tls(settings), context);
     }
 }
