@@ -51,9 +51,8 @@ public record Sockperf(Path executable, CpuPlacement placement) {
             final List<String> serverCommand = new ArrayList<>(List.of("timeout", SERVER_LIFETIME));
             serverCommand.addAll(command("server", protocol, port));
             final List<String> clientCommand = command("ping-pong", protocol, port);
-            // Without --full-rtt, sockperf reports half the RTT. With --no-rdtsc, it uses the same clock as the JVM.
-            clientCommand.addAll(List.of(
-                    "--full-rtt", "--no-rdtsc", "--msg-size=" + messageBytes, "--time=" + duration.toSeconds()));
+            // Without --full-rtt, sockperf reports half the RTT. With --no-rdtsc, its warm-up would outlast a second.
+            clientCommand.addAll(List.of("--full-rtt", "--msg-size=" + messageBytes, "--time=" + duration.toSeconds()));
 
             pin(CpuSet.of(placement.server(), allowedCpus));
             final Process server = new ProcessBuilder(serverCommand)

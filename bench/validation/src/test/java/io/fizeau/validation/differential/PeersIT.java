@@ -128,7 +128,8 @@ class PeersIT extends DifferentialCases {
                             .formatted(
                                     ROUNDS,
                                     isRoundTrip ? "roundtrip" : "throughput",
-                                    transport,
+                                    // gRPC's loop writes all that isReady admits, and so does this batch.
+                                    transport.equals("grpc") && !isRoundTrip ? "grpc?batchBytes=64k" : transport,
                                     bytes,
                                     pluginOption(transport),
                                     Math.max(2, TIME_PER_ROUND.dividedBy(peer.sampleTime())),
