@@ -495,11 +495,43 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.3.1</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.11.2</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+              <configuration>
+                <doclint>all,-missing</doclint>
+                <legacyMode>true</legacyMode>
+                <notimestamp>true</notimestamp>
+                <quiet>true</quiet>
+                <tags>
+                  <tag>
+                    <name>implSpec</name>
+                    <placement>a</placement>
+                    <head>Implementation requirements:</head>
+                  </tag>
+                  <tag>
+                    <name>implNote</name>
+                    <placement>a</placement>
+                    <head>Implementation note:</head>
+                  </tag>
+                </tags>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
 
         <plugin>

@@ -40,6 +40,22 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Automatic-Module-Name>io.fizeau.core</Automatic-Module-Name>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <id>release</id>
@@ -48,41 +64,10 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-                <configuration>
-                  <doclint>all,-missing</doclint>
-                  <notimestamp>true</notimestamp>
-                  <quiet>true</quiet>
-                  <tags>
-                    <tag>
-                      <name>implSpec</name>
-                      <placement>a</placement>
-                      <head>Implementation requirements:</head>
-                    </tag>
-                    <tag>
-                      <name>implNote</name>
-                      <placement>a</placement>
-                      <head>Implementation note:</head>
-                    </tag>
-                  </tags>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

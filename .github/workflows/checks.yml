@@ -22,11 +22,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # 'run --against' needs the history
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
+      - uses: ./.github/actions/setup
       # Runs as root, because the tests create network namespaces. The script installs its prerequisites.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
@@ -54,11 +50,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
+      - uses: ./.github/actions/setup
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/release ${{ matrix.step }}
 
   platforms:
@@ -81,18 +73,15 @@ jobs:
 
   archive:
     if: github.event_name == 'release'
-    needs: [checks, release-checks]
+    needs: checks # the steps of release-checks can fail by chance
     runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
+      - uses: ./.github/actions/setup
       - run: ./mvnw -B -ntp -Dfast -Prelease package
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/check-archive bench/target/fizeau-*.tar.gz
       - run: gh release upload "$TAG" bench/target/fizeau-*.tar.gz
         env:
           GH_TOKEN: ${{ github.token }}

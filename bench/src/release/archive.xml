@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The release archive: the launcher, the jars and native libraries in lib, the SPI, the docs, the notebooks and the reference runs. -->
+<!-- The release archive: the launcher, the jars and native libraries in lib, a Maven repository with the SPI, the docs, the notebooks and the reference runs. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
@@ -21,6 +21,21 @@
       <source>../results/target/results.jar</source>
       <outputDirectory>lib</outputDirectory>
     </file>
+    <file>
+      <source>../pom.xml</source>
+      <outputDirectory>repository/io/fizeau/fizeau-parent/${project.version}</outputDirectory>
+      <destName>fizeau-parent-${project.version}.pom</destName>
+    </file>
+    <file>
+      <source>../core/pom.xml</source>
+      <outputDirectory>repository/io/fizeau/fizeau-core/${project.version}</outputDirectory>
+      <destName>fizeau-core-${project.version}.pom</destName>
+    </file>
+    <file>
+      <source>../core/tck/pom.xml</source>
+      <outputDirectory>repository/io/fizeau/fizeau-tck/${project.version}</outputDirectory>
+      <destName>fizeau-tck-${project.version}.pom</destName>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -29,16 +44,16 @@
     </fileSet>
     <fileSet>
       <directory>../core/target</directory>
-      <outputDirectory>spi</outputDirectory>
+      <outputDirectory>repository/io/fizeau/fizeau-core/${project.version}</outputDirectory>
       <includes>
         <include>fizeau-core-${project.version}*.jar</include>
       </includes>
     </fileSet>
     <fileSet>
       <directory>../core/tck/target</directory>
-      <outputDirectory>spi</outputDirectory>
+      <outputDirectory>repository/io/fizeau/fizeau-tck/${project.version}</outputDirectory>
       <includes>
-        <include>fizeau-tck-${project.version}.jar</include>
+        <include>fizeau-tck-${project.version}*.jar</include>
       </includes>
     </fileSet>
     <fileSet>
