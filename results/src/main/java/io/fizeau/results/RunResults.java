@@ -10,10 +10,13 @@ import io.fizeau.results.report.RunReport;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.table.RunTable;
+import io.fizeau.results.table.SloTable;
 import io.fizeau.results.table.SweepTable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The results of one run: the API through which the runner reports them. Not thread-safe. */
@@ -59,6 +62,22 @@ public final class RunResults {
      */
     public int exitStatus(final Consumer<String> output) {
         return ExitStatus.of(evaluation, output);
+    }
+
+    /**
+     * Checks the rows against latency limits, and returns the {@link ExitStatus} of {@code fizeau show --slo}.
+     *
+     * @param output receives the text that it prints, after an empty line.
+     */
+    public int checkLimits(final List<SloLimit> limits, final Consumer<String> output) {
+        try {
+            final SloTable table = new SloTable(evaluation, limits, List.of());
+            output.accept('\n' + OutputFormat.TEXT.renderForConsole(table, true));
+            return ExitStatus.of(table.verdict());
+        } catch (final ResultsException e) {
+            output.accept('\n' + e.getMessage() + '\n');
+            return ExitStatus.INVALID;
+        }
     }
 
     /**

@@ -58,14 +58,14 @@ public final class LatencyProfiler implements InternalProfiler {
     }
 
     /**
-     * Creates a profiler with semicolon-separated options.
+     * Creates a profiler with semicolon-separated options. A directory may contain semicolons too.
      *
      * @throws ProfilerException if an option is unknown.
      */
     public LatencyProfiler(final String options) throws ProfilerException {
         Path hlogDirectory = null;
         String prefixOption = "";
-        for (final String option : options.split(";", -1)) {
+        for (final String option : options.split(";(?=\\w+=[^/]*$)|;(?=hlog=)", -1)) {
             if (option.startsWith(HLOG_OPTION)) {
                 hlogDirectory = Path.of(option.substring(HLOG_OPTION.length()));
             } else if (option.startsWith(PREFIX_OPTION)) {

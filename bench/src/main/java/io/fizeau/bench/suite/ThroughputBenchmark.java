@@ -21,7 +21,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * <p>The server counts messages and reports them through cumulative credits, so lost messages do not count.
  *
  * <p>Over a link or a network, the secondary results also have the goodput, the bytes on the wire and the models of TCP
- * ({@link io.fizeau.bench.fork.fixture.NetworkStreamTrial}). On a slow link, JMH's {@code -opi 1} keeps an invocation short.
+ * ({@link io.fizeau.bench.fork.fixture.NetworkStreamTrial}).
  */
 @State(Scope.Thread)
 public class ThroughputBenchmark extends TrialBenchmark<ThroughputTrial> {

@@ -6,6 +6,7 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.table.MultiRunTable;
+import io.fizeau.results.table.RunTable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class CompareCommand implements Callable<Integer> {
             names = "--baseline",
             paramLabel = "NAME",
             description =
-                    "within each run, compare with this variant, transport or parameter value (default: the run's baseline)")
+                    "within each run, compare with this variant, transport, parameter value or JMH method (default: the run's baseline)")
     private String baseline = "";
 
     @Mixin
@@ -81,10 +82,12 @@ public final class CompareCommand implements Callable<Integer> {
         final List<String> errors = new ArrayList<>();
         final List<Map.Entry<String, Run>> runs = read(errors);
         ConsoleMessages.printErrors(err, errors);
+        final boolean comparesRows = runs.size() == 1 && !baseline.isEmpty() && !reportOptions.isHtml();
         // A program gets the same records for any number of runs.
-        if (runs.size() < (formatOption.isRecords() ? 1 : 2)) {
+        if (runs.size() < (formatOption.isRecords() || comparesRows ? 1 : 2)) {
             if (errors.isEmpty()) {
-                throw new ResultsException("a comparison needs at least two runs; 'fizeau show' prints one");
+                throw new ResultsException(
+                        "a comparison needs at least two runs, or --baseline for the rows of one; 'fizeau show' prints one");
             }
             return ExitStatus.BAD_INPUT;
         }
@@ -93,7 +96,11 @@ public final class CompareCommand implements Callable<Integer> {
         if (reportOptions.isHtml()) {
             problems = reportOptions.writeComparison(evaluation);
         } else {
-            formatOption.print(new MultiRunTable(evaluation), !showAll);
+            formatOption.print(
+                    comparesRows && !formatOption.isRecords()
+                            ? new RunTable(evaluation.runs().get(0).evaluation())
+                            : new MultiRunTable(evaluation),
+                    !showAll);
             problems = evaluation.errors();
             ConsoleMessages.printNotices(err, formatOption.isText() ? List.of() : evaluation.refusals());
         }

@@ -9,6 +9,7 @@ import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SkippedTransport;
+import io.fizeau.results.slo.SloVerdict;
 import io.fizeau.results.table.SweepTable;
 import io.fizeau.results.validity.Validity;
 import java.util.List;
@@ -125,5 +126,14 @@ public final class ExitStatus {
                         + " bad input,",
                 "  " + INVALID + " invalid row or undecided gate, " + IO_ERROR + " I/O error,",
                 "  " + INTERNAL_ERROR + " internal error, " + INTERRUPTED + " interrupted.");
+    }
+
+    /** Returns the status of a check against latency limits. */
+    public static int of(final SloVerdict verdict) {
+        return switch (verdict) {
+            case MEETS -> OK;
+            case FAILS -> FAILED;
+            case UNDECIDED -> INVALID;
+        };
     }
 }

@@ -72,7 +72,8 @@ public final class ShowCommand implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "NAME",
-            description = "compare with this variant, transport or parameter value (default: the run's baseline)")
+            description =
+                    "compare with this variant, transport, parameter value or JMH method (default: the run's baseline)")
     private String baseline = "";
 
     @Mixin
@@ -198,11 +199,7 @@ public final class ShowCommand implements Callable<Integer> {
 
     private int showRequirements(final SloTable table) {
         formatOption.print(table, !isFull);
-        return switch (table.verdict()) {
-            case MEETS -> ExitStatus.OK;
-            case FAILS -> ExitStatus.FAILED;
-            case UNDECIDED -> ExitStatus.INVALID;
-        };
+        return ExitStatus.of(table.verdict());
     }
 
     private int show(final RunEvaluation evaluation) {

@@ -75,13 +75,20 @@ final class ComparisonMetricSelector {
         return selected;
     }
 
-    /** A selection replaces the default metrics, except what JMH itself reports for a jar, and unanswered requests. */
+    /** A selection replaces the default metrics, except what JMH itself reports for a jar, unanswered requests, and percentiles below a selected one. */
     private Set<String> metricIds(final RowPairing pairing) {
         final Set<String> ids = new LinkedHashSet<>();
         if (options.selectedMetrics().isEmpty() || isJar(pairing)) {
             ids.addAll(defaultMetricIds(pairing));
         }
         ids.addAll(options.selectedMetrics());
+        if (!options.failOnRegression()) {
+            // A far tail often has no verdict, where a lower percentile has a clear one.
+            defaultMetricIds(pairing).stream()
+                    .filter(id -> options.selectedMetrics().stream()
+                            .anyMatch(selected -> Metrics.percentOf(id) < Metrics.percentOf(selected)))
+                    .forEach(ids::add);
+        }
         if (pairing.rows()
                 .anyMatch(side ->
                         RowMetrics.value(side.row(), Metrics.UNANSWERED).forks().max() > 0)) {
@@ -112,6 +119,9 @@ final class ComparisonMetricSelector {
     /** The score of a jar is more precise than its percentiles, and a sliced closed loop than the p50 of an open one. */
     private boolean isOptionalPercentile(final Metric metric, final RowPairing pairing) {
         if (isJar(pairing)) {
+            return Metrics.PERCENTILES.contains(metric.id());
+        }
+        if (!options.selectedMetrics().isEmpty() && !options.selectedMetrics().contains(metric.id())) {
             return Metrics.PERCENTILES.contains(metric.id());
         }
         return metric.id().equals(Metrics.P50.id())

@@ -4,6 +4,7 @@ import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.stats.DetectableEffect;
@@ -243,6 +244,16 @@ public record MetricComparison(
     /** Returns the verdict in a word or two: faster, slower, same, unclear, or why there was no test. */
     public String verdictText() {
         return verdict.isDifference() ? OutcomeText.word(metric, ratio.ratio()) : verdict.label();
+    }
+
+    /** Returns a clause that explains the verdict. A possible bias is named. */
+    public String explanation() {
+        return Stream.of(value, baselineValue)
+                .map(MetricValue::uncertainty)
+                .filter(uncertainty -> verdict == Verdict.UNCERTAIN && uncertainty.isBias())
+                .map(Uncertainty::explanation)
+                .findFirst()
+                .orElse(verdict.explanation());
     }
 
     /** Returns how a terminal highlights the outcome. */

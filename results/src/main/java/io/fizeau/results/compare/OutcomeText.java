@@ -47,13 +47,13 @@ final class OutcomeText {
                         + change(metric, isLowerBetter ? interval.low() : interval.high()) + ')';
             }
 
-            case TOO_FEW_ROUNDS -> "unclear (needs " + Verdict.MIN_ROUNDS + " rounds)";
+            case TOO_FEW_ROUNDS -> "no verdict (needs " + Verdict.MIN_ROUNDS + " rounds)";
             case RUN_CONFOUNDED ->
                 "ratio " + comparison.ratioText()
                         + (comparison.design() == ComparisonDesign.RUNS ? " (a side has one run with a value)" : "");
             default ->
-                comparison.reportedRatio() > 0 && metric.better() != MetricDirection.NEITHER
-                        ? "unclear (" + comparison.verdict().label() + "; ratio " + comparison.ratioText() + ')'
+                comparison.verdict().hasRemedy()
+                        ? "no verdict (" + comparison.verdict().label() + ')'
                         : comparison.verdict().label();
         };
     }

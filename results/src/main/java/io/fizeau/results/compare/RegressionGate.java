@@ -204,7 +204,7 @@ public final class RegressionGate {
 
     private static String doubt(final MetricComparison comparison) {
         if (!comparison.verdict().isTested()) {
-            return comparison.verdict().explanation();
+            return comparison.explanation();
         }
         if (comparison.isUnansweredShare()) {
             return comparison.value().text() + " vs. "

@@ -160,8 +160,11 @@ public final class RunEvaluation {
         return checks;
     }
 
-    /** Returns whether the number of rounds was fixed or sequential. */
+    /** Returns whether the rows were interleaved, and whether the number of rounds was fixed or sequential. */
     public ComparisonDesign design() {
+        if (!run.hasManifest()) {
+            return ComparisonDesign.RUN_CONFOUNDED; // JMH runs all forks of one row, and then those of the next
+        }
         return run.manifest().stopping().isPresent() ? ComparisonDesign.SEQUENTIAL : ComparisonDesign.PAIRED;
     }
 

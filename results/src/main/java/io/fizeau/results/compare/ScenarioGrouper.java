@@ -23,6 +23,7 @@ import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,18 +41,29 @@ final class ScenarioGrouper {
     private static final String RATE_PARAM = "rate";
     private static final String IMPAIR_PARAM = "impair";
 
-    /** The value of a qualifier that leaves the setting to the operating system. */
-    private static final String HOST_DEFAULT = "host";
-
     private final Run run;
     private final ComparisonPlan plan;
     private final String selectedBaseline;
     private final RowNames rowNames;
+    private final Optional<JmhBaseline> jmhBaseline;
+    private final Set<String> sharedDefaults = new HashSet<>();
 
     private ScenarioGrouper(final Run run, final String baseline) {
         this.run = run;
         plan = run.manifest().comparison();
-        selectedBaseline = baseline.isEmpty() ? plan.baseline() : baseline;
+        jmhBaseline = baseline.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(JmhBaseline.byName(run).get(baseline));
+        selectedBaseline = baseline.isEmpty()
+                ? plan.baseline()
+                : jmhBaseline.map(JmhBaseline::value).orElse(baseline);
+        LinkParameter.TCP_DEFAULTS.forEach((name, value) -> {
+            if (run.rows().stream()
+                    .allMatch(row -> List.of("", LinkParameter.HOST_DEFAULT, value)
+                            .contains(row.key().param(name)))) {
+                sharedDefaults.add(name);
+            }
+        });
         rowNames = new RowNames(run.rows().stream().map(Row::key).toList(), SpecLabels.of(run.manifest()));
     }
 
@@ -77,8 +89,12 @@ final class ScenarioGrouper {
                 .flatMap(suite -> grouper.scenariosOfSuite(suite.getKey(), suite.getValue()))
                 .toList();
         final Set<String> knownBaselines = grouper.baselineNames(allScenarios);
-        if (!baseline.isEmpty() && !knownBaselines.contains(baseline)) {
-            throw new ResultsException("--baseline " + baseline + " is not in this run; "
+        if (!baseline.isEmpty() && grouper.jmhBaseline.isEmpty() && !knownBaselines.contains(baseline)) {
+            JmhBaseline.byName(run).values().forEach(known -> knownBaselines.add(known.name()));
+            throw new ResultsException("--baseline " + baseline
+                    + (run.hasManifest()
+                            ? " is not in this run; "
+                            : " is no method, and not the value of exactly one parameter that varies; ")
                     + (knownBaselines.isEmpty()
                             ? "it compares nothing"
                             : "known: " + String.join(", ", knownBaselines)));
@@ -88,7 +104,8 @@ final class ScenarioGrouper {
 
     /** Returns whether {@link #group} accepts a baseline. */
     static boolean hasBaseline(final Run run, final String baseline) {
-        return new ScenarioGrouper(run, "").baselineNames(group(run, "")).contains(baseline);
+        return JmhBaseline.byName(run).containsKey(baseline)
+                || new ScenarioGrouper(run, "").baselineNames(group(run, "")).contains(baseline);
     }
 
     private Set<String> baselineNames(final List<Scenario> scenarios) {
@@ -103,11 +120,13 @@ final class ScenarioGrouper {
     /** Returns the row's suite, or a descriptor that is derived from JMH's mode and unit. */
     private SuiteDescriptor suite(final Row row) {
         return row.suite().orElseGet(() -> {
+            final Optional<JmhBaseline> selected = jmhBaseline.filter(baseline -> baseline.appliesTo(row.key()));
             final boolean isCompared = run.hasManifest()
                     && !(row.key().variant().isEmpty() && row.key().transport().isEmpty());
-            final String name = isCompared ? row.key().simpleName() : "";
+            final String name = selected.map(baseline -> baseline.title(row.key()))
+                    .orElse(isCompared ? row.key().simpleName() : "");
             return SuiteDescriptor.builder(name, name, name)
-                    .compares(isCompared ? SuiteDescriptor.TRANSPORT : "")
+                    .compares(selected.map(JmhBaseline::parameter).orElse(isCompared ? SuiteDescriptor.TRANSPORT : ""))
                     .primary(RowMetrics.primaryMetrics(row).stream()
                             .filter(metric -> metric.kind() != MetricKind.COUNTER)
                             .toArray(Metric[]::new))
@@ -124,7 +143,7 @@ final class ScenarioGrouper {
     }
 
     private String comparedValue(final SuiteDescriptor suite, final Row row) {
-        return row.key().param(comparedParameter(suite));
+        return JmhBaseline.value(row.key(), comparedParameter(suite));
     }
 
     /** Returns the benchmark and parameters that a row has in common with all other rows of its scenario. */
@@ -141,7 +160,7 @@ final class ScenarioGrouper {
             params.put(SuiteDescriptor.TRANSPORT, row.key().transport().substring(variantTransport.length()));
         }
         params.values().removeIf(String::isEmpty);
-        return new RowKey(row.key().benchmark(), params);
+        return new RowKey(JmhBaseline.sharedName(row.key(), comparedParameter(suite)), params);
     }
 
     /**
@@ -176,7 +195,7 @@ final class ScenarioGrouper {
         titleParameters.addAll(suite.scenarioParameters());
         LinkParameter.TCP_SETTINGS.stream()
                 .filter(name -> groups.keySet().stream()
-                        .anyMatch(key -> !key.param(name).equals(HOST_DEFAULT)))
+                        .anyMatch(key -> !key.param(name).equals(LinkParameter.HOST_DEFAULT)))
                 .forEach(titleParameters::add);
         titleParameters.addAll(RowNames.differingParams(
                 groups.keySet().stream().map(RowKey::params).toList()));
@@ -269,22 +288,17 @@ final class ScenarioGrouper {
                         .collect(Collectors.joining(" ")));
     }
 
-    /** Returns what a qualifier adds to a row's name; nothing for its neutral value. */
-    private static String qualifierText(final SuiteDescriptor suite, final String name, final String value) {
-        if (suite.effectParameters().contains(name)) {
-            return value.equals(SuiteDescriptor.NONE) ? "" : name + '=' + value;
-        }
-        if (!value.isEmpty()
-                && (name.equals(LinkParameter.SLOW_START_AFTER_IDLE) || !LinkParameter.TCP_SETTINGS.contains(name))) {
-            return name + '=' + value;
-        }
-        return value.equals(HOST_DEFAULT) ? "" : value;
+    /** Returns what a qualifier adds to a row's name; nothing for its neutral value, or for a default that all rows share. */
+    private String qualifierText(final SuiteDescriptor suite, final String name, final String value) {
+        final boolean isNeutral = suite.effectParameters().contains(name)
+                ? value.equals(SuiteDescriptor.NONE)
+                : value.equals(LinkParameter.HOST_DEFAULT) || sharedDefaults.contains(name);
+        return isNeutral || value.isEmpty() ? "" : name + '=' + value;
     }
 
     /** Returns the row's baseline, or empty if it has none or is itself the baseline. */
     private Optional<Row> baseline(final SuiteDescriptor suite, final Row row, final List<Row> scenario) {
-        // Without a manifest it is unknown which forks belong to one round.
-        if (!run.hasManifest() || comparedValue(suite, row).isEmpty()) {
+        if (comparedValue(suite, row).isEmpty()) {
             return Optional.empty();
         }
         final List<Row> plainRows =
@@ -327,6 +341,9 @@ final class ScenarioGrouper {
         final List<Predicate<Row>> rules = new ArrayList<>();
         rules.add(other -> comparedValue(suite, other).equals(selectedBaseline));
         rules.add(other -> memberName(suite, other).equals(selectedBaseline));
+        if (!run.hasManifest()) {
+            return rules.stream(); // a JMH file has no baseline of its own
+        }
         if (!plan.variants().isEmpty()) {
             // Another variant must not replace a baseline that lacks this scenario.
             if (selectedBaseline.isEmpty()) {

@@ -29,13 +29,19 @@ public enum Verdict {
     /** The run has not reached a scheduled test of this comparison. */
     PENDING("no verdict", "the run has not reached a scheduled test"),
     /** Schedule lag or time slices can raise the percentile of the slower side, or it is censored on both. */
-    UNCERTAIN("uncertain", "the percentile is uncertain"),
+    UNCERTAIN(
+            "possible bias",
+            "schedule lag, time slices or saturation can determine the percentile",
+            "offer a lower rate, or measure without time slices"),
     /** The merged percentiles of the sides have met different conditions on the host. */
-    UNEQUAL_ROUNDS("unequal rounds", "a tail is compared only if both rows cover the same rounds"),
+    UNEQUAL_ROUNDS(
+            "unequal rounds",
+            "a tail is compared only if both rows cover the same rounds",
+            "repeat the run with fixed rounds"),
     /** Host stalls determine the value of one side, and can explain the difference. */
-    HOST_STALLS("CPU stalls", "CPU stalls can determine the value"),
+    HOST_STALLS("CPU stalls", "the host's CPU stalls can determine the value", "measure on idle, dedicated CPUs"),
     /** A tail percentile comes from time slices, whose boundaries need not delay both sides equally. */
-    SLICED_TAIL("sliced tail", "time slices can raise the tails of the two sides differently (use --no-slices)"),
+    SLICED_TAIL("time slices", "time slices can raise the tails of the two sides differently", "use --no-slices"),
     /** The transports differ, and a socket buffer that the kernel capped limits the row. */
     BUFFER_CAPPED("buffer capped", "the host's limit on socket buffers determines the value"),
     /** The same holds for the baseline. */
@@ -45,7 +51,8 @@ public enum Verdict {
     /** The same holds for the baseline. */
     BASELINE_WINDOW("baseline's window", "the baseline's default window determines its value"),
     /** The sides were not interleaved, and a side has only one run. The ratio has no interval. */
-    RUN_CONFOUNDED("run-confounded", "the difference may be run-to-run variation"),
+    RUN_CONFOUNDED(
+            "not interleaved", "the sides ran at different times, so a change of the host may explain the difference"),
     /** There is no ratio, because a value is zero or neither side has one. */
     NO_RATIO("no ratio", "a value is zero or absent"),
     /** Neither higher nor lower values of the metric are better, or it is a maximum or a total. */
@@ -62,8 +69,14 @@ public enum Verdict {
 
     private final String label;
     private final String explanation;
+    private final String remedy;
 
     Verdict(final String label, final String explanation) {
+        this(label, explanation, "");
+    }
+
+    Verdict(final String label, final String explanation, final String remedy) {
+        this.remedy = remedy;
         this.label = label;
         this.explanation = explanation;
     }
@@ -73,9 +86,14 @@ public enum Verdict {
         return label;
     }
 
-    /** Returns a clause for a legend or a sentence. */
+    /** Returns a clause for a legend or a sentence, with any remedy in parentheses. */
     public String explanation() {
-        return explanation;
+        return explanation + (remedy.isEmpty() ? "" : " (" + remedy + ')');
+    }
+
+    /** Returns whether the {@link #explanation} says how to get a verdict. For the others, a finding says it, or nothing helps. */
+    public boolean hasRemedy() {
+        return !remedy.isEmpty();
     }
 
     /** Returns whether this is the result of a statistical test. */

@@ -34,7 +34,8 @@ public enum Bottleneck {
     SYSTEM_CALLS("system calls", "compare with shared memory"),
     /** The transfers of cache lines between the CPUs of client and server. */
     CACHE_COHERENCE(
-            "cache coherence", "pin both sides to cores that share a cache, with -p clientCpu and -p serverCpu"),
+            "cache coherence",
+            "pin both sides to cores that share an L3 cache (parameters clientCpu and serverCpu); in a VM, only the hypervisor can"),
     /** The stop-the-world pauses of a garbage collector. */
     GC_PAUSES("GC pauses", "allocate less, or try another collector with --jvm-args"),
     /** The pauses of other VM operations. */

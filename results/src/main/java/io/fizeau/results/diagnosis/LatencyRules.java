@@ -64,8 +64,11 @@ final class LatencyRules {
     /** The fraction of a closed loop's time from which busy threads, and not waits, explain its latency. */
     private static final double DOMINANT_BUSY_FRACTION = 0.6;
 
-    /** The probe moves one cache line each way. A transport also moves its positions, and a message may span two lines. */
+    /** The probe moves one cache line each way. A transport may also move its positions, and a message may span two lines. */
     private static final double MIN_CORE_TO_CORE_FRACTION = 0.4;
+
+    /** Empty polls in user mode can take more than half of the CPU time, although the kernel does the work. */
+    private static final double MIN_KERNEL_SHARE = 0.4;
 
     /** Both sides pay for the transport. One is the limit if it has this many times the work of the other. */
     private static final double ASYMMETRY = 3;
@@ -175,8 +178,7 @@ final class LatencyRules {
         return Diagnosis.when(
                 row.load() == Load.CLOSED_LOOP && row.get(Counter.CORE_TO_CORE) >= MIN_CORE_TO_CORE_FRACTION,
                 Bottleneck.CACHE_COHERENCE,
-                "the round trip of one cache line between the two CPUs takes " + row.text(Counter.CORE_TO_CORE)
-                        + " of p50");
+                "the core-to-core latency (round trip) is " + row.text(Counter.CORE_TO_CORE) + " of p50");
     }
 
     private static Optional<Diagnosis> oneSide(final Evidence row) {
@@ -248,6 +250,7 @@ final class LatencyRules {
         final double kernelShare = row.get(KERNEL_TIME) / row.sum(KERNEL_TIME, USER_TIME);
         return Diagnosis.when(
                 row.load() == Load.CLOSED_LOOP
+                        && kernelShare >= MIN_KERNEL_SHARE
                         && kernelShare * (row.get(CLIENT_BUSY) + row.get(SERVER_BUSY)) >= DOMINANT_BUSY_FRACTION,
                 Bottleneck.SYSTEM_CALLS,
                 Math.round(100 * kernelShare) + "% of the CPU time is in the kernel");

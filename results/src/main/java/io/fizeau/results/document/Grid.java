@@ -2,9 +2,11 @@ package io.fizeau.results.document;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +14,11 @@ import java.util.stream.Stream;
  * or reusable.
  */
 public final class Grid {
+    private static final String PHRASE_BREAK = "(?<=[;,:]) | (?=\\(|vs )";
+
+    /** A column that is this wide holds any phrase of a verdict, and may break a longer one between words. */
+    private static final int MIN_PARAGRAPH_WIDTH = 32;
+
     private final List<GridColumn> columns;
     private final Map<Integer, Highlight> highlights = new HashMap<>();
     private final List<List<String>> rows = new ArrayList<>();
@@ -59,6 +66,114 @@ public final class Grid {
         narrower.highlights.putAll(highlights);
         narrower.maxFirstWidth = maxFirstWidth;
         return narrower.narrowedTo(maxWidth);
+    }
+
+    /**
+     * Returns grids with all cells of this one, each within a width. The first remedy that suffices applies: the last column
+     * continues on further lines between its phrases; long first cells get lines of their own; the columns are divided among
+     * several grids, which repeat the first.
+     */
+    public List<Grid> fittedTo(final int maxWidth) {
+        if (columns.size() < 2 || width() <= maxWidth) {
+            return List.of(this);
+        }
+        final int[] all = IntStream.range(0, columns.size()).toArray();
+        for (final int firstWidth : new int[] {maxFirstWidth, maxWidth / 3, maxWidth / 5}) {
+            final Grid wrapped = select(all, firstWidth).withWrappedLastColumn(maxWidth);
+            if (wrapped.width() <= maxWidth) {
+                return List.of(wrapped);
+            }
+        }
+        final List<Grid> blocks = new ArrayList<>();
+        for (int start = 1; start < columns.size(); ) {
+            int end = start + 1;
+            while (end < columns.size()
+                    && (columns.get(end).isJoined()
+                            || block(start, end + 1, maxWidth).width() <= maxWidth)) {
+                end++;
+            }
+            blocks.add(block(start, end, maxWidth).withWrappedLastColumn(maxWidth));
+            start = end;
+        }
+        return blocks;
+    }
+
+    private Grid block(final int start, final int end, final int maxWidth) {
+        return select(
+                IntStream.concat(IntStream.of(0), IntStream.range(start, end)).toArray(), maxWidth / 2);
+    }
+
+    /** Returns a grid with some columns, and without the rows that are empty in them. */
+    private Grid select(final int[] indexes, final int firstWidth) {
+        final Grid grid = new Grid(Arrays.stream(indexes).mapToObj(columns::get).toArray(GridColumn[]::new));
+        grid.maxFirstWidth = Math.min(maxFirstWidth, firstWidth);
+        final boolean hasLastColumn = indexes[indexes.length - 1] == columns.size() - 1;
+        for (int i = 0; i < rows.size(); i++) {
+            final List<String> row = rows.get(i);
+            final List<String> cells = row.size() == 1
+                    ? row
+                    : Arrays.stream(indexes).mapToObj(row::get).toList();
+            if (cells.stream().anyMatch(cell -> !cell.isEmpty())) {
+                grid.highlights.put(grid.rows.size(), hasLastColumn ? highlight(i) : Highlight.NONE);
+                grid.rows.add(cells);
+            }
+        }
+        return grid;
+    }
+
+    private Grid withWrappedLastColumn(final int maxWidth) {
+        final int last = columns.size() - 1;
+        if (!columns.get(last).isLeftAligned() || columns.get(last).isJoined()) {
+            return this;
+        }
+        final int[] widths = widths();
+        final int room = maxWidth
+                - IntStream.range(0, last)
+                        .map(i -> widths[i] + (columns.get(i + 1).isJoined() ? 1 : 2))
+                        .sum();
+        final List<String> heading = wrap(columns.get(last).heading(), room);
+        final List<GridColumn> newColumns = new ArrayList<>(columns);
+        newColumns.set(last, GridColumn.left(heading.get(0)));
+        final Grid grid = new Grid(newColumns.toArray(GridColumn[]::new));
+        grid.maxFirstWidth = maxFirstWidth;
+        grid.addLines(Collections.nCopies(columns.size(), ""), heading.subList(1, heading.size()), Highlight.NONE);
+        for (int i = 0; i < rows.size(); i++) {
+            final List<String> row = rows.get(i);
+            if (row.size() == 1) {
+                grid.rows.add(row);
+            } else {
+                grid.addLines(row, wrap(row.get(last), room), highlight(i));
+            }
+        }
+        return grid;
+    }
+
+    private void addLines(final List<String> row, final List<String> lastCellLines, final Highlight highlight) {
+        final List<String> cells = new ArrayList<>(row);
+        for (final String line : lastCellLines) {
+            cells.set(cells.size() - 1, line);
+            highlights.put(rows.size(), highlight);
+            rows.add(List.copyOf(cells));
+            Collections.fill(cells, "");
+        }
+    }
+
+    private static List<String> wrap(final String text, final int width) {
+        final List<String> lines = new ArrayList<>();
+        final List<String> parts = Stream.of(text.split(PHRASE_BREAK, -1))
+                .flatMap(phrase -> phrase.length() > width && width >= MIN_PARAGRAPH_WIDTH
+                        ? Stream.of(phrase.split(" ", -1))
+                        : Stream.of(phrase))
+                .toList();
+        for (final String part : parts) {
+            final int last = lines.size() - 1;
+            if (last >= 0 && lines.get(last).length() + 1 + part.length() <= width) {
+                lines.set(last, lines.get(last) + ' ' + part);
+            } else {
+                lines.add(part);
+            }
+        }
+        return lines;
     }
 
     private static <T> List<T> withoutSecondLast(final List<T> list) {

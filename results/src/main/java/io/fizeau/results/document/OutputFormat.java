@@ -2,7 +2,9 @@ package io.fizeau.results.document;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The output formats of the commands. HTML is rendered by the report package. */
 public enum OutputFormat {
@@ -38,7 +40,7 @@ public enum OutputFormat {
 
     String render(final CommandOutput result, final boolean isAbridged, final boolean isColoured) {
         return switch (this) {
-            case TEXT -> text(result.document(isAbridged), isColoured);
+            case TEXT -> text(result.document(isAbridged), isAbridged, isColoured);
             case CSV -> csv(result.records());
             case JSON -> result.data().json().toPrettyString() + '\n';
             case MARKDOWN -> markdown(result.document(isAbridged));
@@ -53,7 +55,7 @@ public enum OutputFormat {
                         .collect(Collectors.joining());
     }
 
-    private static String text(final Document document, final boolean isColoured) {
+    private static String text(final Document document, final boolean isAbridged, final boolean isColoured) {
         final List<String> lines = new ArrayList<>(wrap("", document.title(), document.width()));
         addLabeledLines(lines, document.header(), document.width());
         final StringBuilder text = new StringBuilder();
@@ -65,13 +67,28 @@ public enum OutputFormat {
             text.append(ControlCharacters.escapeAndJoin(lines));
             lines.clear();
             // A grid has escaped its cells, so that only its own colours remain.
-            table.grid().toText(isColoured).forEach(line -> text.append(line).append('\n'));
+            text.append(text(table.grid(), isAbridged ? document.width() : Integer.MAX_VALUE, isColoured));
             addLabeledLines(lines, table.footer(), document.width());
         }
         lines.add("");
         document.footnotes().forEach(note -> lines.addAll(wrap("", note, document.width())));
         addLabeledLines(lines, document.footer(), document.width());
         return text + ControlCharacters.escapeAndJoin(lines);
+    }
+
+    private static String text(final Grid grid, final int width, final boolean isColoured) {
+        final StringJoiner blocks = new StringJoiner("\n");
+        for (final Grid block : grid.fittedTo(width)) {
+            final List<String> plain = block.toText();
+            final List<String> shown = block.toText(isColoured);
+            // Only a heading, or a name on a line of its own, can still be too long.
+            blocks.add(IntStream.range(0, plain.size())
+                    .mapToObj(
+                            i -> plain.get(i).length() > width ? wrap("", plain.get(i), width) : List.of(shown.get(i)))
+                    .flatMap(List::stream)
+                    .collect(Collectors.joining("\n", "", "\n")));
+        }
+        return blocks.toString();
     }
 
     /** Prints a label only on the first of consecutive lines that share it. */

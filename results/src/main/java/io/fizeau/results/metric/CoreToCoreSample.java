@@ -28,13 +28,11 @@ public record CoreToCoreSample(double latencyNs, double value) {
     /** Fewer samples of a rate may be outliers. */
     private static final int MIN_NEAR_SAMPLES = 3;
 
-    /** Returns the median fraction that a cache line's round trip takes of the samples' latencies; at most 1, or NaN. */
+    /** Returns the median fraction that a cache line's round trip takes of the samples' latencies; NaN without samples. */
     public static double fractionOfLatency(final List<CoreToCoreSample> samples) {
-        return Math.min(
-                1,
-                median(samples.stream()
-                        .mapToDouble(sample -> sample.latencyNs / sample.value)
-                        .filter(fraction -> fraction <= MAX_FRACTION_OF_LATENCY)));
+        return median(samples.stream()
+                .mapToDouble(sample -> sample.latencyNs / sample.value)
+                .filter(fraction -> fraction <= MAX_FRACTION_OF_LATENCY));
     }
 
     /**

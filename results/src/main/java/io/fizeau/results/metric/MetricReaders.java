@@ -43,6 +43,7 @@ public final class MetricReaders {
                                 OpenLoopMetrics.isOpenLoop(row), row.link().hasRandomLoss())
                         : ForkMetrics::sampledMeanNs;
             case "pooled.median" -> MetricReaders::pooledMedianNs;
+            case "cpu.norm" -> sum(of(row, Metrics.CLIENT_CPU), of(row, Metrics.SERVER_CPU));
             case "time" -> ForkMetrics::timeNs;
             case "throughput" -> fork -> ratePerSecond(row, fork);
             case SCORE -> ForkMetrics::score;
@@ -55,6 +56,10 @@ public final class MetricReaders {
             case "model:ratio" -> modelRatio(row);
             default -> secondary(id, metric.unit());
         };
+    }
+
+    private static ForkMetric sum(final ForkMetric first, final ForkMetric second) {
+        return fork -> first.applyAsDouble(fork) + second.applyAsDouble(fork);
     }
 
     /** With {@code -bm}, the score of a suite that measures a rate can be its mean time per operation. */

@@ -166,6 +166,11 @@ public record MetricValue(
         return forks.max() > MAX_FORK_RATIO * Math.max(metric.floor(), forks.min()) ? rangeText() : "";
     }
 
+    /** Returns the values of the lowest and the highest fork, each with its unit. */
+    public String rangeWithUnit() {
+        return of(metric, forks.min()).text() + " to " + of(metric, forks.max()).text();
+    }
+
     /** Returns the {@link #text}, followed by the {@link #wideRangeText} if there is one. */
     public String textWithWideRange() {
         return wideRangeText().isEmpty() ? text() : text() + " (forks " + wideRangeText() + ')';

@@ -38,6 +38,7 @@ public final class RowMetrics {
         labels.forEach(label -> findDeclaration(row, label).ifPresent(metric -> metrics.putIfAbsent(label, metric)));
         // A column can be derived from a histogram, and then has no secondary result of its own.
         row.suite().ifPresent(suite -> suite.metrics().forEach(metric -> metrics.putIfAbsent(metric.id(), metric)));
+        metrics.putIfAbsent(Metrics.CPU.id(), Metrics.CPU);
         return filterWithValues(row, metrics.values().stream()).toList();
     }
 

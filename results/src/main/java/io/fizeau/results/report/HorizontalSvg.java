@@ -321,16 +321,15 @@ final class HorizontalSvg {
     private static String mark(final SeriesKind kind, final long x, final long y) {
         return "M" + x + ' ' + y
                 + switch (kind) {
-                    case EVENTS -> "m-3 0a3 3 0 1 0 0-.1";
                     case MODEL, REFERENCE -> "m0-8v16";
                     case BARS, INTERVALS -> "m-6 0h12";
-                    case MEASURED, ERRORBARS, POINTS -> "h0";
+                    case MEASURED, ERRORBARS, POINTS, EVENTS -> "h0";
                 };
     }
 
     private static String stroke(final SeriesKind kind) {
         return switch (kind) {
-            case EVENTS -> "opacity=\"0.75\"";
+            case EVENTS -> "stroke-width=\"5\" stroke-linecap=\"round\" opacity=\"0.5\"";
             case MODEL -> "stroke-width=\"2.5\"";
             case REFERENCE -> "stroke-width=\"1.5\"";
             case BARS, INTERVALS -> "stroke-width=\"13\"";

@@ -19,7 +19,7 @@ import java.util.Optional;
  * plot of the ratios to the baseline. The order and the outcomes are those of the table. Stateless.
  */
 final class RatioCharts {
-    static final String INTRODUCTION = "A large mark is the value in the table, and a small ring is a fork.";
+    static final String INTRODUCTION = "A large mark is the value in the table, and a small dot is a fork.";
 
     private RatioCharts() {}
 

@@ -10,7 +10,7 @@ public enum SeriesKind {
     MODEL,
     /** Separate measurements, drawn as dots without a line, and with error bars if they have a range. */
     POINTS,
-    /** Separate events, drawn as rings. */
+    /** Separate events, drawn as pale dots. A hollow mark means an uncertain value. */
     EVENTS,
     /** Shaded ranges of x. Points have no value, and alternate between the start and the end of a range. */
     INTERVALS,

@@ -196,7 +196,7 @@ final class TimelineSection {
                         " ",
                         description,
                         series.stream().anyMatch(line -> line.kind() == SeriesKind.EVENTS)
-                                ? "A ring marks a pause at the height of its duration, so a ring on a spike explains that spike."
+                                ? "A pale dot marks a pause at the height of its duration, so a dot on a spike explains that spike."
                                 : ""),
                 new ChartAxis("time (s)", AxisUnit.NUMBER, AxisScale.LINEAR),
                 new ChartAxis("latency", AxisUnit.TIME, AxisScale.LOG),

@@ -18,6 +18,12 @@ public final class LinkParameter {
     /** The parameter that is {@code off} if TCP keeps its congestion window while it is idle. */
     public static final String SLOW_START_AFTER_IDLE = "slowStartAfterIdle";
 
+    /** The value of a TCP setting that is left to the operating system. */
+    public static final String HOST_DEFAULT = "host";
+
+    /** The settings of TCP on an emulated link unless the user selects others: Linux's defaults, whatever the host uses. */
+    public static final Map<String, String> TCP_DEFAULTS = Map.of("congestion", "cubic", "rtoMin", "200ms");
+
     /** The parameters that configure TCP on a link. In every suite, they are part of a row's name. */
     public static final List<String> TCP_SETTINGS = List.of("congestion", "rtoMin", SLOW_START_AFTER_IDLE);
 

@@ -86,6 +86,10 @@ public final class Metrics {
     public static final Metric SERVER_CPU =
             lowerIsBetter("server:cpu.norm", "server CPU time", "ns/op").withKind(MetricKind.COST);
 
+    /** The sum of those two. */
+    public static final Metric CPU =
+            lowerIsBetter("cpu.norm", "CPU/msg", "ns/op").withKind(MetricKind.COST);
+
     /** The CPU time per message of the processes that client or server started, such as a broker. */
     public static final Metric PROCESS_CPU =
             lowerIsBetter("process:cpu.norm", "process CPU time", "ns/op").withKind(MetricKind.COST);
@@ -151,6 +155,7 @@ public final class Metrics {
                     Stream.of(
                             CLIENT_CPU,
                             SERVER_CPU,
+                            CPU,
                             PROCESS_CPU,
                             UNANSWERED,
                             CLIENT_ALLOCATION,

@@ -56,14 +56,24 @@ final class CoreToCoreText {
                 .toList();
     }
 
-    /** Returns the latency of each pair of CPUs that kept it; empty if there is none. */
-    String steadyLatency() {
+    /** Returns the latency of each pair of CPUs, or its two states; empty if it was not measured. */
+    String latency() {
         final String values = groups.stream()
                 .map(CoreToCoreText::sortedLatenciesNs)
-                .filter(latenciesNs -> stateBoundaryNs(latenciesNs).isEmpty())
-                .map(latenciesNs -> NumberFormats.duration(median(latenciesNs, any -> true)))
-                .collect(Collectors.joining(" and "));
-        return values.isEmpty() ? "" : "core-to-core latency: " + values + " per round trip";
+                .map(latenciesNs -> stateBoundaryNs(latenciesNs).stream()
+                        .mapToObj(boundaryNs -> states(latenciesNs, boundaryNs))
+                        .findFirst()
+                        .orElseGet(() -> NumberFormats.duration(median(latenciesNs, any -> true))))
+                .collect(Collectors.joining("; "));
+        return values.isEmpty() ? "" : "core-to-core latency (round trip): " + values;
+    }
+
+    private static String states(final double[] latenciesNs, final double boundaryNs) {
+        final long farPercent = Math.round(
+                100.0 * Arrays.stream(latenciesNs).filter(ns -> ns > boundaryNs).count() / latenciesNs.length);
+        return NumberFormats.duration(median(latenciesNs, ns -> ns <= boundaryNs)) + " in " + (100 - farPercent)
+                + "% of the samples, and " + NumberFormats.duration(median(latenciesNs, ns -> ns > boundaryNs))
+                + " in " + farPercent + '%';
     }
 
     /** Returns a note for each pair of CPUs whose latency changed twofold. */
@@ -78,34 +88,37 @@ final class CoreToCoreText {
             return Optional.empty();
         }
         final double boundaryNs = boundary.getAsDouble();
-        final double farFraction = (double)
-                        Arrays.stream(latenciesNs).filter(ns -> ns > boundaryNs).count()
-                / latenciesNs.length;
         final Map<String, List<String>> valuesByScenario = new LinkedHashMap<>();
         for (final ScenarioMember member : members) {
             valuesByState(member, boundaryNs)
                     .ifPresent(text -> valuesByScenario
-                            .computeIfAbsent(evaluation.scenario(member.key()).fullTitle(), any -> new ArrayList<>())
+                            .computeIfAbsent(
+                                    evaluation.scenario(member.key()).fullTitle()
+                                            + (metric(member).equals(Metrics.P50) ? ", p50" : ""),
+                                    any -> new ArrayList<>())
                             .add(text));
         }
-        return Optional.of("The host changed the core-to-core latency between "
-                + NumberFormats.duration(median(latenciesNs, ns -> ns <= boundaryNs)) + " and "
-                + NumberFormats.duration(median(latenciesNs, ns -> ns > boundaryNs)) + " ("
-                + Math.round(100 * farFraction) + "% of the time), and the tables mix both states. "
+        final boolean hasRowInOneState = members.stream()
+                .anyMatch(member -> Double.isNaN(
+                        medianValue(member, ns -> ns <= boundaryNs) + medianValue(member, ns -> ns > boundaryNs)));
+        return Optional.of("The core-to-core latency (round trip) was " + states(latenciesNs, boundaryNs)
+                + ", as when a hypervisor moves vCPUs. "
+                + (hasRowInOneState ? "Some rows met only one state, which can decide a ratio: add rounds. " : "")
                 + (valuesByScenario.isEmpty()
-                        ? "No row was seen to depend on it."
-                        : valuesByScenario.entrySet().stream()
-                                .map(scenario ->
-                                        scenario.getKey() + ": " + String.join(", ", scenario.getValue()) + '.')
-                                .collect(Collectors.joining(" "))));
+                        ? hasRowInOneState ? "" : "No row differs by a quarter between these states."
+                        : "The tables mix both states. These rows differ by a quarter or more, from the first to the second. "
+                                + valuesByScenario.entrySet().stream()
+                                        .map(scenario ->
+                                                scenario.getKey() + ": " + String.join(", ", scenario.getValue()) + '.')
+                                        .collect(Collectors.joining(" "))));
     }
 
     private static Optional<String> valuesByState(final ScenarioMember member, final double boundaryNs) {
         final double near = medianValue(member, ns -> ns <= boundaryNs);
         final double far = medianValue(member, ns -> ns > boundaryNs);
         final Metric metric = metric(member);
-        return Math.max(near / far, far / near) >= MIN_VALUE_RATIO
-                ? Optional.of(member.name() + ' ' + MetricValue.of(metric, near).text() + " and "
+        return (metric.equals(Metrics.P50) ? far / near : near / far) >= MIN_VALUE_RATIO
+                ? Optional.of(member.name() + ' ' + MetricValue.of(metric, near).text() + " to "
                         + MetricValue.of(metric, far).text())
                 : Optional.empty();
     }

@@ -17,7 +17,7 @@ import java.util.List;
 
 /**
  * The cells of {@link SuiteColumn#CPU} in one table. If a thread mostly spins idle, its CPU time per message is only the
- * interval between messages, so its row shows the share of one CPU instead. Immutable.
+ * interval between messages, so all rows of its table show the share of one CPU instead. Immutable.
  */
 final class CpuColumn {
     /** The heading of a column that has a share. */
@@ -46,11 +46,10 @@ final class CpuColumn {
         final MetricValue client = value(member, Metrics.CLIENT_CPU);
         final MetricValue server = value(member, Metrics.SERVER_CPU);
         if (client.isPresent() && server.isPresent()) {
-            final MetricValue sum = MetricValue.of(client.metric(), client.value() + server.value());
-            return (client.isRescaled() ? MetricValue.RESCALED_MARK : "") + sum.text() + unit(member);
+            return value(member, Metrics.CPU).text();
         }
         if (client.isPresent() || server.isPresent()) {
-            return (client.isPresent() ? "client " + client.text() : "server " + server.text()) + unit(member);
+            return client.isPresent() ? "client " + client.text() : "server " + server.text();
         }
         return NumberFormats.NONE;
     }
@@ -59,17 +58,11 @@ final class CpuColumn {
     String bySide(final ScenarioMember member) {
         final MetricValue client = value(member, Metrics.CLIENT_CPU);
         final MetricValue server = value(member, Metrics.SERVER_CPU);
-        return client.isPresent() || server.isPresent()
-                ? client.text() + '/' + server.text() + unit(member)
-                : NumberFormats.NONE;
-    }
-
-    private String unit(final ScenarioMember member) {
-        return hasShares && !spinsIdle(member.row()) ? "/msg" : "";
+        return client.isPresent() || server.isPresent() ? client.text() + '/' + server.text() : NumberFormats.NONE;
     }
 
     private MetricValue value(final ScenarioMember member, final Metric cpuTime) {
-        return spinsIdle(member.row()) ? share(member.row(), cpuTime) : evaluation.value(member, cpuTime);
+        return hasShares ? share(member.row(), cpuTime) : evaluation.value(member, cpuTime);
     }
 
     private static boolean spinsIdle(final Row row) {

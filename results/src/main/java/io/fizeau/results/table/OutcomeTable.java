@@ -11,6 +11,7 @@ import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
+import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.LinkParameter;
@@ -67,11 +68,6 @@ final class OutcomeTable {
             } else {
                 addUnlessEmpty(
                         GridColumn.right(column.heading()), member -> SuiteTable.text(evaluation, member, column));
-                addUnlessEmpty(
-                        GridColumn.leftJoined("fork range"),
-                        member -> SuiteTable.leadValue(evaluation, member, column)
-                                .map(MetricValue::wideRangeText)
-                                .orElse(""));
             }
         }
         if (suite.defaultBaseline() == DefaultBaseline.WITHOUT_LAYERS) {
@@ -96,9 +92,26 @@ final class OutcomeTable {
             addColumn(GridColumn.left(outcomeHeading()), this::outcome);
         }
         if (grid(title(), false).width() <= width) {
-            return new DocumentTable(grid(title(), false));
+            return new DocumentTable("", grid(title(), false), wideRanges());
         }
-        return new DocumentTable(title(), grid("", grid("", false).width() > width), List.of());
+        return new DocumentTable(title(), grid("", grid("", false).width() > width), wideRanges());
+    }
+
+    /** Names the rows whose forks differ so much that one value does not describe them. */
+    private List<LabeledText> wideRanges() {
+        final List<String> ranges = new ArrayList<>();
+        for (final ScenarioMember member : members) {
+            final Scenario scenario = evaluation.scenario(member.key());
+            final MetricValue value = evaluation.value(member, evaluation.leadMetric(scenario));
+            if (!value.wideRangeText().isEmpty()) {
+                ranges.add(name(member)
+                        + (scenarios.size() > 1 ? " (" + distinctLabel(scenario) + ") " : " ")
+                        + value.rangeWithUnit());
+            }
+        }
+        return ranges.isEmpty()
+                ? List.of()
+                : List.of(new LabeledText("  forks", "differ more than twofold: " + String.join("; ", ranges)));
     }
 
     /** Returns the suite's further tables that have a value. Their rows have the order of the main table. */
@@ -261,7 +274,9 @@ final class OutcomeTable {
                 members.stream().anyMatch(member -> suite.hasEffect(member.key().params()));
         for (final String name : showsEffect ? List.<String>of() : names) {
             final List<String> values = members.stream()
-                    .filter(member -> !member.name().equals(comparedValue(member)))
+                    .filter(member -> names.stream()
+                            .anyMatch(each -> !List.of("", LinkParameter.HOST_DEFAULT)
+                                    .contains(member.key().param(each))))
                     .map(member -> member.key().param(name))
                     .distinct()
                     .toList();

@@ -5,6 +5,7 @@ import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.diagnosis.HostStalls;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
@@ -14,6 +15,8 @@ import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
@@ -50,7 +53,7 @@ final class RunDocument {
             "CPU stalls can determine it, fewer than ten samples or episodes lie beyond the percentile (raise --duration), schedule lag is high, or it is beyond p99 and time-sliced.";
 
     private static final String RESCALED_LEGEND =
-            "* marks a row that stopped early: its ratio times the baseline's value in all rounds.";
+            "* marks a row that needed fewer rounds; its value is scaled to the host's speed in all rounds.";
 
     /** The fraction of time from which host stalls get a note. They are a few percent on most virtual machines. */
     private static final double NOTABLE_STALLED_FRACTION = 0.10;
@@ -87,8 +90,11 @@ final class RunDocument {
         final List<LabeledText> notes = new ArrayList<>(totals());
         notes.addAll(DiagnosisText.abridgedLines(evaluation));
         notes.addAll(invalidRows());
+        LabeledText.of("note", new CoreToCoreText(evaluation).changes()).forEach(notes::add);
         LabeledText.of("note", warnings()).forEach(notes::add);
+        LabeledText.of("note", missingVerdicts()).forEach(notes::add);
         if (header.stalledFraction() >= NOTABLE_STALLED_FRACTION
+                && leadComparisons().noneMatch(comparison -> comparison.verdict() == Verdict.HOST_STALLS)
                 && run.rows().stream().anyMatch(HostStalls::canExplain)) {
             notes.add(new LabeledText(
                     "note",
@@ -97,7 +103,7 @@ final class RunDocument {
         }
         if (hasUncertainValue(tables)) {
             notes.add(new LabeledText(
-                    "note", "~ marks an uncertain value, mostly from CPU stalls or too few pauses (see --duration)."));
+                    "note", Document.joinNonEmpty(": ", "~ marks an uncertain value", uncertainties()) + '.'));
         }
         if (hasRescaledValue()) {
             notes.add(new LabeledText("note", RESCALED_LEGEND));
@@ -118,7 +124,7 @@ final class RunDocument {
         headerLines.addAll(JvmSummary.of(run));
         JvmSummary.ownSettings(run).forEach(headerLines::add);
         headerLines.addAll(header.lines());
-        LabeledText.of("caches", List.of(new CoreToCoreText(evaluation).steadyLatency()))
+        LabeledText.of("caches", List.of(new CoreToCoreText(evaluation).latency()))
                 .forEach(headerLines::add);
         final List<DocumentTable> tables = new ArrayList<>();
         for (final List<Scenario> scenarios : scenariosBySuite(evaluation)) {
@@ -134,6 +140,7 @@ final class RunDocument {
         LabeledText.of("guarantee", run.sendsRequests() ? List.of() : guarantees())
                 .forEach(footerLines::add);
         footerLines.addAll(TransportSettings.drivers(evaluation));
+        LabeledText.of("note", new CoreToCoreText(evaluation).changes()).forEach(footerLines::add);
         footerLines.addAll(sharedNotes(profileTables));
         LabeledText.of("legend", legend(tables)).forEach(footerLines::add);
         footerLines.add(new LabeledText("run", run.location().toString()));
@@ -176,13 +183,44 @@ final class RunDocument {
         LabeledText.of("note", DerivedSettings.identicalRows(evaluation)).forEach(lines::add);
         DerivedSettings.lines(run).forEach(lines::add);
         LabeledText.of("replay", replayCoverage()).forEach(lines::add);
-        LabeledText.of("note", new CoreToCoreText(evaluation).changes()).forEach(lines::add);
         lines.addAll(LabeledText.byReason(
                 "skipped", skippedTransports.stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
         lines.addAll(TransportSettings.notes(evaluation));
         lines.addAll(profileTables.footer());
         LabeledText.of("errors", run.problems()).forEach(lines::add);
         return lines;
+    }
+
+    private Stream<MetricComparison> leadComparisons() {
+        return members()
+                .flatMap(member ->
+                        evaluation
+                                .comparison(member, evaluation.leadMetric(evaluation.scenario(member.key())))
+                                .stream());
+    }
+
+    /** Returns a sentence for each reason why the tables have no verdict. */
+    private List<String> missingVerdicts() {
+        return leadComparisons()
+                .filter(comparison -> comparison.verdict().hasRemedy())
+                .map(comparison ->
+                        "No verdict on " + comparison.metric().label() + ", because " + comparison.explanation() + '.')
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the reasons for the marks in the default tables. */
+    private String uncertainties() {
+        return evaluation.scenarios().stream()
+                .flatMap(scenario -> SuiteTable.columns(evaluation, List.of(scenario), false).stream()
+                        .flatMap(column -> column.metrics().stream())
+                        .flatMap(metric -> scenario.members().stream().map(member -> evaluation.value(member, metric))))
+                .filter(MetricValue::isUncertain)
+                .map(MetricValue::uncertainty)
+                .sorted()
+                .distinct()
+                .map(Uncertainty::explanation)
+                .collect(Collectors.joining(", or "));
     }
 
     private boolean hasRescaledValue() {
@@ -281,8 +319,16 @@ final class RunDocument {
         return examples.stream()
                 .sorted(Comparator.comparing(finding -> finding.kind().category()))
                 .map(finding -> rowNames(member -> findings(member).anyMatch(finding::isLike)) + ": " + finding.text()
-                        + (hasOtherValues(finding) ? " (first row)." : "."))
+                        + (hasOtherValues(finding) ? ". The details are those of " + firstRowWith(finding) + '.' : "."))
                 .toList();
+    }
+
+    private String firstRowWith(final Finding finding) {
+        return members()
+                .filter(member -> findings(member).anyMatch(finding::equals))
+                .findFirst()
+                .map(member -> evaluation.scenarios().size() == 1 ? member.name() : evaluation.fullName(member.key()))
+                .orElseThrow();
     }
 
     private boolean hasOtherValues(final Finding example) {
@@ -373,7 +419,7 @@ final class RunDocument {
                 "Times and rates are geometric means over forks, and from p90 on, percentiles of all samples; range: lowest to highest fork.",
                 perMessageHeadings.isEmpty() ? "" : perMessageHeadings + ": client/server.",
                 headings.contains(CpuColumn.SHARE_HEADING)
-                        ? "CPU: client/server, as a share of one CPU where a thread mostly spins idle."
+                        ? "CPU: client/server, as a share of one CPU, because a thread mostly spins idle."
                         : "",
                 hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : "",
                 hasRescaledValue() ? RESCALED_LEGEND : ""));

@@ -65,8 +65,7 @@ final class SideBySideTables {
         for (final Function<NamedRun, String> grouping : groupings) {
             for (final boolean isStacked : List.of(false, true)) {
                 final SideBySideTables layout = new SideBySideTables(tables, runs, grouping, isStacked);
-                final int maxWidth = isStacked ? Document.WIDE_WIDTH : Document.NARROW_WIDTH;
-                if (layout.tables().stream().allMatch(table -> table.grid().width() <= maxWidth)) {
+                if (layout.tables().stream().allMatch(table -> table.grid().width() <= Document.NARROW_WIDTH)) {
                     return layout;
                 }
             }

@@ -252,7 +252,7 @@ final class SweepDocument {
                         ? " (sustained in " + point.sustainedCount() + " of " + point.forkCount() + ')'
                         : "")
                 + (point.reasons().isEmpty() ? "" : ": " + point.reasons().get(0))
-                + (point.reasons().size() > 1 ? " (first fork)" : "");
+                + (point.reasons().size() > 1 ? " (in one fork)" : "");
     }
 
     private static String bracketWidth(final SweepBracket bracket) {
@@ -271,6 +271,7 @@ final class SweepDocument {
                     .ifPresent(finding -> notes.add(name + ": " + finding.text()));
             for (final SweepPoint point : curve.points()) {
                 point.validity().findings().stream()
+                        .filter(finding -> !finding.kind().equals(FindingKind.SATURATED)) // the table says it
                         .filter(finding -> finding.invalidates()
                                 || finding.kind().category() == FindingCategory.HOST
                                 || finding.kind().equals(FindingKind.WARM_UP_UNSETTLED))

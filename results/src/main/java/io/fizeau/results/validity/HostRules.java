@@ -117,7 +117,7 @@ final class HostRules {
         return Finding.invalid(
                 FindingKind.CPUS_OVERSUBSCRIBED,
                 "oversubscribed",
-                "{threads} spinning threads ({roles}) on {cpus:CPU}",
+                "{threads} spinning threads ({roles}) on {cpus:CPU}: use more CPUs, or a wait strategy that blocks",
                 threads,
                 roles,
                 cpus);

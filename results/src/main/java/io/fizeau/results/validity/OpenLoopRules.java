@@ -67,7 +67,7 @@ final class OpenLoopRules {
                 ? Stream.of(Finding.warning(
                         FindingKind.GENERATOR_LAG,
                         "schedule lag of the load generator: {lagNs:ns} at p99, of a response time of"
-                                + " {responseNs:ns}; the system under test did not cause it",
+                                + " {responseNs:ns}; the system under test did not cause it, so lower the rate or free a CPU",
                         lagNs,
                         responseNs))
                 : Stream.empty();

@@ -133,7 +133,7 @@ final class ValidityRules {
         return flushedBytes < MIN_BATCH_FILL * batchBytes
                 ? Stream.of(Finding.warning(
                         FindingKind.SHORT_BATCHES,
-                        "{flushed} per flush, not the batch of {batch}: the transport's window or queue takes no more",
+                        "{flushed} per flush, not the batch of {batch}: the transport's window or queue takes no more, so set batchBytes to compare equal batches",
                         NumberFormats.bytes(Math.round(flushedBytes)),
                         NumberFormats.bytes(Math.round(batchBytes))))
                 : Stream.empty();
@@ -241,7 +241,7 @@ final class ValidityRules {
                 .map(fork -> Finding.invalid(
                         FindingKind.JVM_MISMATCH,
                         "JVMs differ",
-                        "client and server ran on different JVMs: {client} and {server}",
+                        "client and server ran on different JVMs: {client} and {server}; give both the same JDK and options",
                         fork.note(Notes.JVM.client()),
                         fork.note(Notes.JVM.server())))
                 .distinct();
@@ -325,7 +325,7 @@ final class ValidityRules {
                 : Stream.of(Finding.invalid(
                         FindingKind.NO_SAMPLES,
                         "no samples",
-                        "no samples in {affected} of {forks:fork}",
+                        "no samples in {affected} of {forks:fork}: measure longer",
                         emptyCount,
                         row.forks().size()));
     }

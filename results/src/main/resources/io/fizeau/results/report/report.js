@@ -200,7 +200,7 @@
       data.push(column(solid, 1), column(solid, 3), column(solid, 2));
       const dots = {show: true, size: isDense ? 3 : 6, fill: stroke, filter: () => indices(VALID)};
       series.push(line.kind === 'events' ? {
-        stroke, paths: () => null, points: {show: true, size: 9, width: 1.5, fill: 'transparent'},
+        stroke, paths: () => null, points: {show: true, size: 9, width: 0, fill: () => contrastColour(line.colour, 0.5)},
       } : line.kind === 'points' ? {
         stroke, paths: () => null, points: {...dots, size: 5},
       } : isLine || (line.kind === 'model' && !chart.names) ? {
@@ -352,11 +352,11 @@
       swatch.setAttribute('height', 10);
       swatch.setAttribute('aria-hidden', 'true');
       const path = document.createElementNS('http://www.w3.org/2000/svg', 'path');
-      path.setAttribute('d', line.kind === 'events' ? 'M11 5a4 4 0 1 0 8 0a4 4 0 1 0-8 0'
+      path.setAttribute('d', line.kind === 'events' ? 'M13 5a2 2 0 1 0 4 0a2 2 0 1 0-4 0'
         : line.kind === 'points' ? 'M14 5a1 1 0 1 0 2 0a1 1 0 1 0-2 0' : isTick ? 'M9 5H21' : 'M0 5H30');
       path.setAttribute('fill', 'none');
-      path.setAttribute('stroke-width', {measured: 2.5, errorbars: 2.5, intervals: 10, bars: 10}[line.kind] || (isTick ? 2.5 : 1.5));
-      path.setAttribute('stroke-opacity', line.kind === 'intervals' ? 0.3 : 1);
+      path.setAttribute('stroke-width', {measured: 2.5, errorbars: 2.5, events: 4, intervals: 10, bars: 10}[line.kind] || (isTick ? 2.5 : 1.5));
+      path.setAttribute('stroke-opacity', {intervals: 0.3, events: 0.5}[line.kind] || 1);
       path.setAttribute('stroke-dasharray', isTick ? '' : dashOf(line).join(' '));
       paint(path, 'stroke', line.colour);
       swatch.append(path);

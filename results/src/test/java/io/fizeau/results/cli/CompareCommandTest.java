@@ -92,7 +92,7 @@ class CompareCommandTest {
     void shouldListTheWorstComparisonsFirst() {
         assertThat(execute("compare", runs(2))).isZero();
         final List<String> lines = out.toString().lines().toList();
-        assertThat(lines).hasSizeLessThan(65).allMatch(line -> line.length() <= 120);
+        assertThat(lines).hasSizeLessThan(65).allMatch(line -> line.length() <= 100);
         assertThat(lines)
                 .filteredOn(line -> line.matches(".* (p50|p99) .* (slower|worse) \\(.*"))
                 .hasSize(14);

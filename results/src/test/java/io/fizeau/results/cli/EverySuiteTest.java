@@ -119,7 +119,7 @@ class EverySuiteTest {
         CliOutcome outcome = execute("show", run.write(), "--fail-on-regression");
 
         assertThat(outcome.status()).isEqualTo(ExitStatus.FAILED);
-        assertThat(outcome.out()).contains(" vs a ").containsPattern(TEN_TIMES_WORSE);
+        assertThat(outcome.out()).containsPattern(" vs a\\s").containsPattern(TEN_TIMES_WORSE);
     }
 
     @ParameterizedTest
@@ -133,6 +133,31 @@ class EverySuiteTest {
         CliOutcome selected = execute("show", run, "--fail-on-regression", "--metric=" + noisy.id());
         assertThat(selected.status()).isEqualTo(ExitStatus.INVALID);
         assertThat(selected.errors()).anyMatch(line -> line.contains("does not exclude a regression beyond 10 %"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("suites")
+    void shouldFitTheDefaultTablesInto100Columns(SuiteDescriptor suite) {
+        SuiteRunBuilder builder = run("run", suite);
+        String baseline = "netty?tls=true&wait=select&highWaterMark=128k+crc32c+deflate?level=9";
+        String other = "aeron-udp?mtu=8192&cc=cubic&termLength=16m+batch?bytes=4k+lz4+crc32c";
+        int[] round = {0};
+        for (String link :
+                List.of("delay=1ms", "loss=0.1%:burst=4:delay=10ms:jitter=1ms:rate=100mbit:queue=250k:aqm=codel")) {
+            builder.row(suite, Map.of(suite.comparedParameter(), baseline, "impair", link), 1)
+                    .row(
+                            suite,
+                            Map.of(suite.comparedParameter(), other, "impair", link),
+                            metric -> Math.pow(4, round[0]++ % 3 - 1));
+        }
+        builder.folder().bare(other, baseline);
+        Path run = builder.write();
+
+        for (CliOutcome outcome : List.of(execute("show", run), execute("show", run, "--fail-on-regression"))) {
+            assertThat(outcome.out()).contains("baseline");
+            assertThat(outcome.out().lines().filter(line -> !line.startsWith("details")))
+                    .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(100));
+        }
     }
 
     @ParameterizedTest
@@ -242,8 +267,10 @@ class EverySuiteTest {
                             "compare", "x=" + runs.get(0), "x=" + runs.get(1), "y=" + runs.get(2), "y=" + runs.get(3))
                     .out();
 
-            assertThat(single.contains(range)).as(single).isEqualTo(spread > 2);
-            assertThat(single.contains("fork range")).as(single).isEqualTo(spread > 2);
+            assertThat(single.replaceAll("\\s+", " ")
+                            .contains(evaluation.comparisons().get(0).value().rangeWithUnit()))
+                    .as(single)
+                    .isEqualTo(spread > 2);
             assertThat(sideBySide.contains("(forks " + range + ')'))
                     .as(sideBySide)
                     .isEqualTo(spread > 2);

@@ -79,7 +79,7 @@ class SeveralRunsTest {
         assertThat(outcome.status()).isZero();
         assertThat(outcome.out())
                 .containsPattern("tcp-nio +10.0 us .*20.0 us \\(2.00\\) .*30.0 us \\(3.00\\)")
-                .containsPattern("2.0x slower .*2.0x slower .*10% slower\\? +slower in 2, unclear in 1");
+                .containsPattern("2.0x slower .*2.0x slower .*10% slower\\? +slower in 2,\\s+unclear in 1");
     }
 
     @Test
@@ -110,8 +110,8 @@ class SeveralRunsTest {
         assertThat(execute("compare", "Intel Xeon Platinum=" + run, "AMD EPYC 7R13 48-Core=" + copy(run))
                         .out()
                         .lines())
-                .anyMatch(line -> line.matches(" +tcp-blocking .* slower .* slower +slower in 2"))
-                .hasSizeLessThanOrEqualTo(40)
+                .anyMatch(line -> line.matches(".* 5.5x slower .* 5.5x slower +slower in 2"))
+                .hasSizeLessThanOrEqualTo(42)
                 .allMatch(line -> line.length() <= 100);
     }
 
@@ -124,7 +124,7 @@ class SeveralRunsTest {
         String text = execute("compare", directory).out();
 
         assertThat(text).contains("slower in " + count + "\n");
-        assertThat(text.lines()).hasSizeLessThan(20).allMatch(line -> line.length() <= 120);
+        assertThat(text.lines()).hasSizeLessThan(20).allMatch(line -> line.length() <= 100);
         assertThat(text.contains("10.0 us to 19.9 us") && text.contains("2.0x to 3.0x slower"))
                 .isEqualTo(count == 100);
         assertThat(execute("compare", directory, "--all").out().lines())

@@ -76,10 +76,10 @@ class ShowSloTest {
 
     @Test
     void shouldFailATailThatIsFarBeyondItsLimitInEveryFork() {
-        assertThat(RunCommands.execute("show", "reference/overview.zip", "--slo=p99=15us")
+        assertThat(RunCommands.execute("show", "reference/overview.zip", "--slo=p99=7us")
                         .out())
-                .containsPattern("tcp-nio .* fails +p99 over 15.0 us")
-                .containsPattern("aeron-udp .* fails +p99 over 15.0 us")
+                .containsPattern("tcp-nio .* fails +p99 over 7.00 us")
+                .containsPattern("aeron-udp .* fails +p99 over 7.00 us")
                 .containsPattern("aeron-ipc .* meets");
     }
 

@@ -141,7 +141,11 @@ class RunEvaluationTest {
                 Map.of("variant", "aeron", "transport", "aeron-udp", "congestion", "host"),
                 1);
 
-        assertThat(pairs("")).containsExactly("zgc bbr/g1 bbr", "zgc cubic/g1 cubic", "aeron/g1 bbr");
+        assertThat(pairs(""))
+                .containsExactly(
+                        "zgc congestion=bbr/g1 congestion=bbr",
+                        "zgc congestion=cubic/g1 congestion=cubic",
+                        "aeron/g1 congestion=bbr");
     }
 
     @Test
@@ -233,7 +237,7 @@ class RunEvaluationTest {
                                 new RunChecks(List.of("p50", "max"), 0.2, false, false))
                         .comparisons())
                 .extracting(MetricComparison::verdict)
-                .containsExactly(Verdict.EQUIVALENT, Verdict.NOT_TESTED);
+                .containsExactly(Verdict.EQUIVALENT, Verdict.NOT_TESTED, Verdict.EQUIVALENT);
     }
 
     @Test

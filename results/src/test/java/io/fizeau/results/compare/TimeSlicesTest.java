@@ -134,9 +134,9 @@ class TimeSlicesTest {
         String text = withCoreToCore(cycle -> cycle < 10 ? 120 : 520);
 
         assertThat(text)
-                .containsOnlyOnce("core-to-core latency between 120 ns and 520 ns (75% of the time)")
-                .contains("aeron-ipc 210 ns and 610 ns.")
-                .doesNotContain("tcp-nio 10.1 us and");
+                .containsOnlyOnce("was 120 ns in 25% of the samples, and 520 ns in 75%")
+                .contains("aeron-ipc 210 ns to 610 ns.")
+                .doesNotContain("tcp-nio 10.1 us to");
         assertThat(RunReader.read(folder).rows())
                 .map(row -> CoreToCoreSample.fractionOfLatency(CoreToCoreSample.of(row, Metrics.P50)))
                 .containsExactlyInAnyOrder(520.0 / 10_520, 520.0 / 610);
@@ -145,8 +145,33 @@ class TimeSlicesTest {
     @Test
     void shouldIgnoreASmallOrRareChangeOfTheCoreToCoreLatency() {
         assertThat(withCoreToCore(cycle -> cycle == 7 ? 120 : 400 + 5 * cycle))
-                .contains("core-to-core latency: 498 ns")
-                .doesNotContain("The host changed");
+                .contains("core-to-core latency (round trip): 498 ns")
+                .doesNotContain("hypervisor");
+    }
+
+    @Test
+    void shouldWarnIfComparedRowsMetDifferentStates() {
+        RunFolderBuilder run =
+                new RunFolderBuilder(folder).transport("shm", "spinning").transport("inproc", "spinning");
+        Map.of("shm", 500, "inproc", 110)
+                .forEach((spec, latencyNs) ->
+                        run.closed(0, spec, latencyNs + 40).note(Notes.CORE_TO_CORE_NS, latencyNs.toString()));
+
+        assertThat(OutputFormat.TEXT
+                        .render(RunTable.of(RunReader.read(run.write())), true)
+                        .replaceAll("\\s+", " "))
+                .contains("Some rows met only one state")
+                .doesNotContain("No row differs");
+    }
+
+    @Test
+    void shouldKeepTheVerdictOnP50IfATailIsSelected() {
+        RunChecks checks = new RunChecks(List.of("p99.9"), 0, false, false);
+        RunTable table =
+                new RunTable(RunEvaluation.of(RunReader.read(roundTrips(0.2).write()), "", checks));
+
+        assertThat(OutputFormat.TEXT.render(table, true).replaceAll("\\s+", " "))
+                .containsPattern("5\\.0x faster");
     }
 
     private String withCoreToCore(IntToDoubleFunction latencyNs) {

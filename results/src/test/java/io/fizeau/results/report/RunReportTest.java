@@ -82,7 +82,7 @@ class RunReportTest {
                         "Manifest");
         assertThat(html)
                 .contains("Round trip, 32 B: percentiles.")
-                .contains("pftk model of tcp-nio reno")
+                .contains("pftk model of tcp-nio congestion=reno")
                 .doesNotContain("mathis model")
                 .contains("failure reason")
                 .contains("no answer within 5000 ms")

@@ -49,7 +49,7 @@ class RunRecordsTest {
     void shouldExportTheRatioOfTheTableAndThePausesOfEachFork() {
         records = StoreFixture.records(Path.of("reference/overview.zip"));
 
-        assertThat(where(StoreTable.COMPARISONS, "outcome", "2.2x slower (2.1-2.3)"))
+        assertThat(where(StoreTable.COMPARISONS, "outcome", "5.5x slower (4.7-6.5)"))
                 .singleElement()
                 .satisfies(record -> assertThat(record)
                         .containsEntry("transport", "tcp-blocking")

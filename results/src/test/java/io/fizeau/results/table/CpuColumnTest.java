@@ -38,13 +38,13 @@ class CpuColumnTest {
     }
 
     @Test
-    void shouldNameTheUnitOfATimeAmongShares() {
+    void shouldHaveOneUnit() {
         SuiteRunBuilder run = new SuiteRunBuilder(directory);
         addRow(run, "roundtrip", "tcp-nio", 800, 0.01);
         addRow(run, "roundtrip", "tcp-blocking", 80_000, 0.01);
 
-        assertThat(text(run, true)).contains("188 %", "1.50 us/msg");
-        assertThat(text(run, false)).contains("88 %/100 %", "700 ns/800 ns/msg");
+        assertThat(text(run, true)).contains("188 %", " 1.9 %").doesNotContain("1.50 us");
+        assertThat(text(run, false)).contains("88 %/100 %").doesNotContain("700 ns");
     }
 
     private static void addRow(SuiteRunBuilder run, String label, String transport, double intervalNs, double busy) {

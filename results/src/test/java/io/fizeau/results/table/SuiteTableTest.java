@@ -40,8 +40,8 @@ class SuiteTableTest {
 
         assertThat(text())
                 .contains(
-                        "tcp-nio reno 1750/s 1.75 MB/s 14.0 Mbit/s 7.00 Mbit/s pftk 2.00 ",
-                        "tcp-nio bbr 1750/s 1.75 MB/s 14.0 Mbit/s - - ");
+                        "tcp-nio congestion=reno 1750/s 1.75 MB/s 14.0 Mbit/s 7.00 Mbit/s pftk 2.00 ",
+                        "tcp-nio congestion=bbr 1750/s 1.75 MB/s 14.0 Mbit/s - - ");
     }
 
     @Test

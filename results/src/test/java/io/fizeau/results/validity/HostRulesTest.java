@@ -24,7 +24,9 @@ class HostRulesTest {
     @Test
     void shouldListSpinningThreadsIfCpusAreOversubscribed() {
         spinning("0").note("clientCpu", "none").note("serverCpu", "none");
-        assertThat(firstRowValidity().reasons()).containsExactly("2 spinning threads (1 client, 1 server) on 1 CPU");
+        assertThat(firstRowValidity().reasons())
+                .containsExactly(
+                        "2 spinning threads (1 client, 1 server) on 1 CPU: use more CPUs, or a wait strategy that blocks");
     }
 
     @Test
@@ -34,21 +36,24 @@ class HostRulesTest {
 
         spinning("0-63").note("serverAllowedCpus", "0-1").note("serverDriverSpins", "2");
         assertThat(firstRowValidity().reasons())
-                .containsExactly("3 spinning threads (1 server, 2 server media driver) on 2 CPUs");
+                .containsExactly(
+                        "3 spinning threads (1 server, 2 server media driver) on 2 CPUs: use more CPUs, or a wait strategy that blocks");
     }
 
     @Test
     void shouldCountTheSpinningThreadsOfTransports() {
         spinning("0,2").note("clientTransportWaits", "spin").note("serverThreading", "internal");
         assertThat(firstRowValidity().reasons())
-                .containsExactly("3 spinning threads (1 client, 1 client transport, 1 server transport) on 2 CPUs");
+                .containsExactly(
+                        "3 spinning threads (1 client, 1 client transport, 1 server transport) on 2 CPUs: use more CPUs, or a wait strategy that blocks");
     }
 
     @Test
     void shouldCountSpinningReceiverThreads() {
         spinning("0-1").note("clientReceivers", "1").note("clientReceiversWait", "spin");
         assertThat(firstRowValidity().reasons())
-                .containsExactly("3 spinning threads (1 client, 1 receiver, 1 server) on 2 CPUs");
+                .containsExactly(
+                        "3 spinning threads (1 client, 1 receiver, 1 server) on 2 CPUs: use more CPUs, or a wait strategy that blocks");
     }
 
     @Test
@@ -57,7 +62,8 @@ class HostRulesTest {
         spinning("0-5").note("clientReceivers", "4").note("clientReceiversWait", "spin");
         spinning("0-1").note("clientReceivers", "4").note("clientReceiversWait", "blocks");
         assertThat(firstRowValidity().reasons())
-                .containsExactly("6 spinning threads (1 client, 4 receiver, 1 server) on 5 CPUs");
+                .containsExactly(
+                        "6 spinning threads (1 client, 4 receiver, 1 server) on 5 CPUs: use more CPUs, or a wait strategy that blocks");
     }
 
     @Test
@@ -65,7 +71,7 @@ class HostRulesTest {
         spinning("0-4").note("clientDriverSpins", "2").note("serverDriverSpins", "2");
         assertThat(firstRowValidity().reasons())
                 .containsExactly(
-                        "6 spinning threads (1 client, 1 server, 2 client media driver, 2 server media driver) on 5 CPUs");
+                        "6 spinning threads (1 client, 1 server, 2 client media driver, 2 server media driver) on 5 CPUs: use more CPUs, or a wait strategy that blocks");
         spinning("0-1").note("clientDriverSpins", "0").note("serverDriverSpins", "0");
         assertThat(firstRowValidity().reasons()).hasSize(1);
     }
@@ -73,7 +79,9 @@ class HostRulesTest {
     @Test
     void shouldInvalidateTwoSpinningThreadsOnOneCpu() {
         spinning("0-3").note("clientCpu", "2").note("serverCpu", "2");
-        assertThat(firstRowValidity().reasons()).containsExactly("2 spinning threads (1 client, 1 server) on 1 CPU");
+        assertThat(firstRowValidity().reasons())
+                .containsExactly(
+                        "2 spinning threads (1 client, 1 server) on 1 CPU: use more CPUs, or a wait strategy that blocks");
     }
 
     @Test

@@ -189,10 +189,11 @@ class ValidityRulesTest {
     @Test
     void shouldInvalidateForkWithoutSamples() {
         builder.closed(0, "tcp-nio", "32", "[]", "[]");
-        assertThat(firstRowValidity().reasons()).containsExactly("no samples in 1 of 1 fork");
+        assertThat(firstRowValidity().reasons()).containsExactly("no samples in 1 of 1 fork: measure longer");
         builder.oneWay(0, "tcp-nio", "each", 0, 0).oneWay(1, "tcp-nio", "each", 1, 2);
         final Run run = read();
-        assertThat(Validity.of(run, run.rows().get(1)).reasons()).containsExactly("no samples in 1 of 2 forks");
+        assertThat(Validity.of(run, run.rows().get(1)).reasons())
+                .containsExactly("no samples in 1 of 2 forks: measure longer");
     }
 
     @Test
@@ -261,7 +262,7 @@ class ValidityRulesTest {
         assertOnlyFinding(
                 FindingKind.JVM_MISMATCH,
                 FindingSeverity.INVALID,
-                "client and server ran on different JVMs: 17.0.15 G1 and 17.0.15 Serial");
+                "client and server ran on different JVMs: 17.0.15 G1 and 17.0.15 Serial; give both the same JDK and options");
     }
 
     @Test

@@ -35,7 +35,7 @@ record CpuLocation(
             return "same core";
         }
         if (isVirtual) {
-            return "the hypervisor chooses their caches";
+            return "the hypervisor decides whether they share an L3 cache";
         }
         return l3.size() == 0 ? "L3 cache unknown" : hasOtherL3(other) ? "different L3 caches" : "shared L3 cache";
     }

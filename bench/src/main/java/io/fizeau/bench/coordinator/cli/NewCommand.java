@@ -103,7 +103,7 @@ final class NewCommand implements Callable<Integer> {
             Files.createDirectories(project.getParent());
             Files.createDirectory(project);
             final String version = writeRepository(project.resolve("repository/io/fizeau"));
-            writeProject(project, launcher, version);
+            writeProject(project, version);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write " + project + ": " + e.getMessage(), e);
         }
@@ -116,7 +116,7 @@ final class NewCommand implements Callable<Integer> {
         return ExitStatus.OK;
     }
 
-    private void writeProject(final Path project, final String launcher, final String version) throws IOException {
+    private void writeProject(final Path project, final String version) throws IOException {
         final String templateClassName = kind == ProjectKind.LAYER ? "PlainSum" : "PlainTcp";
         try (ClassPathRoot templates = ClassPathRoot.of(NewCommand.class)) {
             final Path root = templates.root().resolve(TEMPLATES);
@@ -132,8 +132,7 @@ final class NewCommand implements Callable<Integer> {
                             .replace(kind.template, name)
                             .replace(templateClassName, className)
                             .replace("@NAME@", name)
-                            .replace("@SPEC@", kind == ProjectKind.LAYER ? "tcp-nio+" + name : name)
-                            .replace("@LAUNCHER@", launcher);
+                            .replace("@SPEC@", kind == ProjectKind.LAYER ? "tcp-nio+" + name : name);
                     write(project.resolve(relativePath), text);
                 }
             }

@@ -12,6 +12,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPEED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
@@ -66,6 +67,7 @@ import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.SpecLabels;
+import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -281,6 +283,14 @@ final class PlanPrinter implements RunListener {
                 experiment.get(WHY) ? "up to 3 interventions per row afterwards" : "",
                 experiment.isDefault(METRIC) ? "" : "metrics " + String.join(", ", experiment.get(METRIC)),
                 experiment.has(THRESHOLD) ? "threshold " + THRESHOLD.format(experiment.get(THRESHOLD)) : "",
+                experiment.isDefault(SLO) || experiment.kind() == ExperimentKind.SWEEP
+                        ? ""
+                        : "latency limits "
+                                + String.join(
+                                        ", ",
+                                        experiment.get(SLO).stream()
+                                                .map(SloLimit::text)
+                                                .toList()),
                 experiment.get(FAIL_ON_REGRESSION) ? "regression gate" : "",
                 experiment.get(STRICT) ? "invalid rows fail the run" : "");
         if (!options.isEmpty()) {

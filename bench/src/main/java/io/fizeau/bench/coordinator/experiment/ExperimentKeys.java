@@ -365,6 +365,13 @@ public final class ExperimentKeys {
             ValueType.LIST,
             "RATE",
             "offered rates per second, such as 10k,100k");
+    public static final ExperimentKey<String> ARRIVALS = register(
+            "arrivals",
+            FOR_TRANSPORTS,
+            OptionGroup.WORKLOAD,
+            ValueType.TEXT.withDefault("constant"),
+            "PROCESS",
+            "the arrival process of an open loop: constant, poisson, or burst:N for N messages at once");
     public static final ExperimentKey<Optional<Preset>> PRESET = register(
             "preset",
             FOR_SUITES,
@@ -494,9 +501,9 @@ public final class ExperimentKeys {
             ValueType.LIST,
             "SUITE",
             "the open-loop suite whose rate is raised; default: openloop");
-    public static final ExperimentKey<List<SloLimit>> SWEEP_SLO = register(
+    public static final ExperimentKey<List<SloLimit>> SLO = register(
             "slo",
-            FOR_SWEEP,
+            FOR_TRANSPORTS,
             OptionGroup.VERDICT,
             ValueType.of(
                     ValueArity.COMMA_SEPARATED,
@@ -512,13 +519,6 @@ public final class ExperimentKeys {
             ValueType.TEXT.withDefault("1k"),
             "RATE",
             "the initial rate per second");
-    public static final ExperimentKey<String> SWEEP_ARRIVALS = register(
-            "arrivals",
-            FOR_SWEEP,
-            OptionGroup.WORKLOAD,
-            ValueType.TEXT.withDefault("constant"),
-            "PROCESS",
-            "the arrival process: constant, poisson or burst:N");
     public static final ExperimentKey<Double> SWEEP_PRECISION = register(
             "precision",
             FOR_SWEEP,
@@ -539,7 +539,7 @@ public final class ExperimentKeys {
             OptionGroup.SCHEDULE,
             ValueType.duration(Duration.ofSeconds(1), MAX_STEP_TIME).withDefault(Duration.ofSeconds(1)),
             "TIME",
-            "the measurement time of each fork, extended if a percentile needs more samples or, unless it is set, to 50 RTTs");
+            "the measurement time of each fork, which grows if a percentile needs more samples; unless it is set, at least 50 RTTs");
     public static final ExperimentKey<Duration> SWEEP_DURATION = register(
             "duration",
             FOR_SWEEP,

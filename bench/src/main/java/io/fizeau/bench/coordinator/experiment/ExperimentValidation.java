@@ -17,12 +17,12 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SBATCH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER_MANIFEST;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPEED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPREAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_DURATION;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.VIA;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
@@ -52,8 +52,7 @@ public final class ExperimentValidation {
                         && (experiment.isRemote() || new ServerLocation(experiment.get(SERVER)).isExternal()),
                 "needs a server that it can restart on this host: 'fizeau show --full' has the diagnosis without interventions");
         SWEEP_DURATION.rejectIf(
-                experiment.has(SWEEP_DURATION)
-                        && experiment.get(SWEEP_SLO).stream().noneMatch(SloLimit::isTail),
+                experiment.has(SWEEP_DURATION) && experiment.get(SLO).stream().noneMatch(SloLimit::isTail),
                 "has no effect unless --slo limits p90 or beyond");
         final boolean hasTrace = !experiment.isDefault(REPLAY);
         SPREAD.rejectIf(experiment.get(SPREAD) && !hasTrace, "has no effect without --replay");

@@ -27,9 +27,6 @@ public final class Params {
     /** The parameters that describe an emulated link. */
     public static final Set<String> LINK_PARAMS = Set.of(IMPAIR, CONGESTION, RTO_MIN);
 
-    /** The settings of TCP on an emulated link unless the user selects others: Linux's defaults, whatever the host uses. */
-    public static final Map<String, String> TCP_DEFAULTS = Map.of(CONGESTION, "cubic", RTO_MIN, "200ms");
-
     /** Maps a parameter to the option that sets it. */
     public static final Map<String, String> OPTION_BY_PARAM = Map.of(
             TRANSPORT,

@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.plan;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TIME_LIMIT;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
@@ -62,7 +62,7 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
                 .perSuite()
                 .forEach(settings ->
                         names.addAll(JmhArguments.params(settings.jmh()).keySet()));
-        if (!experiment.isDefault(SWEEP_ARRIVALS)) {
+        if (!experiment.isDefault(ARRIVALS)) {
             names.add(Params.ARRIVALS);
         }
         return List.copyOf(names);

@@ -127,7 +127,7 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                     request.usesHosts() && benchmark.linkUse().isRequired(),
                     "hosts",
                     suite + " cannot be combined with " + hostOptions + ": it needs an emulated link");
-            rejectIf(benchmark.has(Params.VARIANT), "suites", suite + " has a parameter 'variant', which is reserved");
+            checkReservedParams(benchmark, suite);
         }
         for (final SuiteSettings selection : request.selections()) {
             rejectIf(
@@ -202,6 +202,15 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                         + " serves one transport with one build and JVM, but the run has " + subjects.size() + ": "
                         + String.join(", ", subjects.subList(0, Math.min(3, subjects.size())))
                         + "; select one with --transports");
+    }
+
+    private static void checkReservedParams(final SelectedBenchmark benchmark, final String suite) {
+        for (final String name : List.of(Params.VARIANT, WorkloadLabel.REQUEST)) {
+            rejectIf(
+                    benchmark.has(name),
+                    "suites",
+                    suite + " has a parameter '" + name + "', which is reserved: rename its @Param field");
+        }
     }
 
     private static void checkValues(final SelectedParam param, final List<PlannedRow> allRows, final String reasons) {
@@ -503,7 +512,9 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
      */
     private record SelectedParam(String name, List<String> values, String key, List<SelectedBenchmark> targets) {
         String option() {
-            return Params.OPTION_BY_PARAM.getOrDefault(name, "-p " + name);
+            return name.equals(Params.ARRIVALS)
+                    ? "--arrivals"
+                    : Params.OPTION_BY_PARAM.getOrDefault(name, "-p " + name);
         }
 
         /** Returns the targets that have the parameter. */

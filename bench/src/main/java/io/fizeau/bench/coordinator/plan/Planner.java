@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
@@ -7,8 +8,8 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
@@ -65,6 +66,16 @@ public final class Planner {
                 "needs one of the suites "
                         + String.join(
                                 ", ", Suites.labels(suite -> suite.descriptor().diagnosed())));
+        SLO.rejectIf(
+                experiment.kind() == ExperimentKind.SUITES
+                        && !experiment.get(SLO).isEmpty()
+                        && rows.schedule().rows().stream()
+                                .noneMatch(row -> Suites.forPlanning(row.benchmark())
+                                        .descriptor()
+                                        .messageLatency()),
+                "needs one of the suites "
+                        + String.join(
+                                ", ", Suites.labels(suite -> suite.descriptor().messageLatency())));
         for (final String id : experiment.get(METRIC)) {
             METRIC.rejectIf(
                     !rows.comparableMetrics().contains(id),
@@ -105,7 +116,7 @@ public final class Planner {
             }
         } else if (experiment.kind() == ExperimentKind.SWEEP) {
             for (final ExperimentKey<?> key :
-                    List.of(SWEEP_FROM, SWEEP_ARRIVALS, SWEEP_PRECISION, SWEEP_ROUNDS, SWEEP_TIME)) {
+                    List.of(SWEEP_FROM, ARRIVALS, SWEEP_PRECISION, SWEEP_ROUNDS, SWEEP_TIME)) {
                 decided = pinned(decided, key);
             }
         }

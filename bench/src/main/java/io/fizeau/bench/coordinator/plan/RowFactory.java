@@ -345,7 +345,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
             final Function<String, List<String>> valuesOfParam) {
         List<Map<String, String>> combinations = fixedParams;
         for (final String param : benchmark.params().keySet()) {
-            if (!Params.TCP_DEFAULTS.containsKey(param)
+            if (!LinkParameter.TCP_DEFAULTS.containsKey(param)
                     && fixedParams.stream().noneMatch(fixed -> fixed.containsKey(param))) {
                 final List<String> values = valuesOfParam.apply(param);
                 combinations = combinations.stream()
@@ -443,7 +443,8 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                 .settings()
                 .params()
                 .getOrDefault(
-                        param, Stream.ofNullable(Params.TCP_DEFAULTS.get(param)).toList());
+                        param,
+                        Stream.ofNullable(LinkParameter.TCP_DEFAULTS.get(param)).toList());
         return values.isEmpty()
                 ? Stream.of(params)
                 : values.stream().map(value -> merged(params, Map.of(param, value)));
@@ -497,7 +498,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
         if (Params.LINK_PARAMS.contains(name)) {
             final boolean isDefault = List.of(TrialImpairment.HOST_DEFAULT, Impairment.NONE.text())
                             .contains(value)
-                    || value.equals(Params.TCP_DEFAULTS.get(Params.RTO_MIN));
+                    || value.equals(LinkParameter.TCP_DEFAULTS.get(Params.RTO_MIN));
             return isDefault ? "" : ' ' + value;
         }
         final List<String> defaults = benchmark.defaults(name);

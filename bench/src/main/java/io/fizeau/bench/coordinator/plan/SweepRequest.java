@@ -1,7 +1,5 @@
 package io.fizeau.bench.coordinator.plan;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_SUITES;
 
@@ -17,7 +15,6 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.suite.LoadModel;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Translates the keys of a sweep into the settings of its first step. All methods throw {@link ExperimentException}. */
@@ -49,14 +46,11 @@ record SweepRequest(Experiment experiment) {
                 !(ratePerSecond > 0) || ratePerSecond > maxPerSecond,
                 text + " is out of range: it must be more than 0 and at most " + NumberFormats.plain(maxPerSecond)
                         + " messages per second");
-        ExperimentException.check(
-                SWEEP_ARRIVALS.name(), () -> Arrivals.parse(experiment.get(SWEEP_ARRIVALS), ratePerSecond, 0));
         return text;
     }
 
-    List<String> jmh() {
-        final List<String> arguments = new ArrayList<>(experiment.jmh());
-        for (final String argument : arguments) {
+    void checkJmh() {
+        for (final String argument : experiment.jmh()) {
             if (ITERATION_OPTIONS.contains(argument)
                     || argument.startsWith("arrivals=")
                     || argument.startsWith(IterationExtension.PARAM + '=')) {
@@ -65,10 +59,5 @@ record SweepRequest(Experiment experiment) {
                         "JMH's " + argument + " is not supported in a sweep: use --time and --arrivals");
             }
         }
-        // A trace has its own send times.
-        if (experiment.isDefault(REPLAY) || !experiment.isDefault(SWEEP_ARRIVALS)) {
-            arguments.addAll(List.of("-p", "arrivals=" + experiment.get(SWEEP_ARRIVALS)));
-        }
-        return arguments;
     }
 }

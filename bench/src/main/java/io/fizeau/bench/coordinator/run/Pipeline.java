@@ -5,6 +5,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NODES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SBATCH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
@@ -129,7 +130,11 @@ public final class Pipeline {
                         outcome = new RunOutcome(false, "", outcome.failedForks());
                     }
                     final int status = RunReports.report(
-                            context.out(), folder, outcome, !context.dispatch().expectsHeartbeat());
+                            context.out(),
+                            folder,
+                            outcome,
+                            plan.isSweep() ? List.of() : experiment.get(SLO),
+                            !context.dispatch().expectsHeartbeat());
                     listener.onReport(plan);
                     return status;
                 }

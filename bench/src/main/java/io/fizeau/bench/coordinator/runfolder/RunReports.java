@@ -6,9 +6,11 @@ import io.fizeau.results.WrittenReport;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.run.ResultsException;
+import io.fizeau.results.slo.SloLimit;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Prints the results and writes the HTML report at the end of a run. */
@@ -32,10 +34,15 @@ public final class RunReports {
     /**
      * Prints the results, and returns the exit status.
      *
+     * @param limits the latency limits to check a complete run against; may be empty.
      * @param writesHtml false on a remote client, because the coordinator writes the report from the files that it fetches.
      */
     public static int report(
-            final PrintStream out, final RunFolder runFolder, final RunOutcome outcome, final boolean writesHtml) {
+            final PrintStream out,
+            final RunFolder runFolder,
+            final RunOutcome outcome,
+            final List<SloLimit> limits,
+            final boolean writesHtml) {
         final Path folder = runFolder.path();
         Optional<RunResults> results = Optional.empty();
         try {
@@ -58,6 +65,11 @@ public final class RunReports {
             return outcome.writeError().isEmpty() ? ExitStatus.INTERRUPTED : ExitStatus.IO_ERROR;
         }
         results.filter(any -> writesHtml).ifPresent(runResults -> write(runResults, out));
-        return results.map(runResults -> runResults.exitStatus(out::println)).orElse(ExitStatus.FAILED);
+        final int status =
+                results.map(runResults -> runResults.exitStatus(out::println)).orElse(ExitStatus.FAILED);
+        final int sloStatus = results.filter(any -> !limits.isEmpty())
+                .map(runResults -> runResults.checkLimits(limits, out::print))
+                .orElse(ExitStatus.OK);
+        return status == ExitStatus.OK ? sloStatus : status;
     }
 }

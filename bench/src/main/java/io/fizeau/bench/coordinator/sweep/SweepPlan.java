@@ -1,11 +1,11 @@
 package io.fizeau.bench.coordinator.sweep;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ARRIVALS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
@@ -65,15 +65,15 @@ public record SweepPlan(
         final boolean followsLink =
                 experiment.isDefault(SWEEP_TIME) && linkTime.compareTo(experiment.get(SWEEP_TIME)) > 0;
         final Duration stepTime = followsLink ? linkTime : experiment.get(SWEEP_TIME);
-        final Duration confirmationTime = experiment.get(SWEEP_SLO).stream().anyMatch(SloLimit::isTail)
+        final Duration confirmationTime = experiment.get(SLO).stream().anyMatch(SloLimit::isTail)
                 ? Collections.max(
                         List.of(stepTime, experiment.get(SWEEP_DURATION).dividedBy(CONFIRMATION_FORKS)))
                 : Duration.ZERO;
         return new SweepPlan(
                 rows,
-                experiment.get(SWEEP_SLO),
+                experiment.get(SLO),
                 Arrivals.parseRate(experiment.get(SWEEP_FROM)),
-                experiment.get(SWEEP_ARRIVALS),
+                experiment.get(ARRIVALS),
                 experiment.get(SWEEP_PRECISION),
                 experiment.get(SWEEP_ROUNDS),
                 stepTime,

@@ -71,7 +71,8 @@ class CpuTopologyTest {
                 .write("../../proc/cpuinfo", "flags\t\t: fpu hypervisor sse")
                 .topology();
 
-        assertThat(describe("0", "1", CpuSet.of(0, 1), topology)).endsWith("the hypervisor chooses their caches");
+        assertThat(describe("0", "1", CpuSet.of(0, 1), topology))
+                .endsWith("the hypervisor decides whether they share an L3 cache");
     }
 
     @Test

@@ -28,6 +28,7 @@ class NewProjectIT {
         Path project = home.resolve("project");
         run("new", kind, name, project.toString());
 
+        assertThat(project.resolve("README.md")).content().doesNotContain(home.toString());
         String build = shell(project, "./mvnw -B package");
 
         assertThat(build).contains("BUILD SUCCESS");

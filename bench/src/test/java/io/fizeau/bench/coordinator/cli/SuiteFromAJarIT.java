@@ -25,6 +25,9 @@ class SuiteFromAJarIT {
     @TempDir
     Path home;
 
+    /** The name of the suite's parameter, as JMH's list of benchmarks encodes it. */
+    private String transportParam = " 9 transport";
+
     @Test
     void shouldAppearInTheRunTheTableTheCsvAndTheReport() throws IOException, InterruptedException {
         String out;
@@ -56,7 +59,27 @@ class SuiteFromAJarIT {
         }
     }
 
+    @Test
+    void shouldRefuseAReservedParameter() throws IOException, InterruptedException {
+        transportParam = " 7 request";
+        try (FizeauProcess fizeau = start("--dry-run")) {
+            assertThat(fizeau.exitStatus()).isEqualTo(2);
+            assertThat(fizeau.err()).contains("'request', which is reserved");
+        }
+    }
+
+    @Test
+    void shouldWriteToAFolderWithASemicolon() throws IOException, InterruptedException {
+        try (FizeauProcess fizeau = start("--transports inproc --rounds 1 --out " + home.resolve("a;b"))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+        }
+    }
+
     private FizeauProcess start(int rounds) throws IOException {
+        return start("--transports inproc --rounds " + rounds);
+    }
+
+    private FizeauProcess start(String options) throws IOException {
         return FizeauProcess.start(
                 home,
                 command -> {
@@ -66,8 +89,7 @@ class SuiteFromAJarIT {
                             Path.of("target/benchmarks.jar").toAbsolutePath().toString());
                     return new ProcessBuilder(command);
                 },
-                ("run --plugin " + plugin() + " --transports inproc --rounds " + rounds + " -- -wi 1 -w 50ms -r 50ms")
-                        .split(" "));
+                ("run --plugin " + plugin() + " " + options + " -- -wi 1 -w 50ms -r 50ms").split(" "));
     }
 
     private Path plugin() throws IOException {
@@ -83,7 +105,8 @@ class SuiteFromAJarIT {
             }
             out.putNextEntry(new JarEntry("META-INF/BenchmarkList"));
             for (String line : Files.readAllLines(classes.resolve("META-INF/BenchmarkList"))) {
-                out.write((line.contains("SpecBenchmark") ? line + '\n' : "").getBytes(StandardCharsets.UTF_8));
+                out.write((line.contains("SpecBenchmark") ? line.replace(" 9 transport", transportParam) + '\n' : "")
+                        .getBytes(StandardCharsets.UTF_8));
             }
         }
         return jar;

@@ -3,11 +3,11 @@ package io.fizeau.bench.coordinator.run;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AGAINST;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -159,7 +159,7 @@ class PipelineIT {
                 .with(SWEEP_FROM, "10k")
                 .with(SWEEP_PRECISION, 0.2)
                 .with(SWEEP_ROUNDS, 1)
-                .withText(SWEEP_SLO, List.of("p99=5ms"));
+                .withText(SLO, List.of("p99=5ms"));
 
         assertThat(run(experiment, status)).containsIgnoringWhitespaces(expected);
     }

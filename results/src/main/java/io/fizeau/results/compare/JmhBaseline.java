@@ -1,0 +1,91 @@
+package io.fizeau.results.compare;
+
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * A baseline among the rows of one JMH file: a method, with which the other methods of its class are compared, or the value of a
+ * parameter, with which its other values are compared. Immutable.
+ *
+ * @param parameter the parameter's name, or a pseudo-parameter for the method.
+ * @param benchmarks the {@linkplain #sharedName names} of the benchmarks or classes that have this value and another one.
+ */
+record JmhBaseline(String parameter, String value, Set<String> benchmarks) {
+    private static final String METHOD = "jmh.method";
+
+    /** Returns the possible baselines by their {@link #name}, and by their value if no other has it; empty for a run of Fizeau. */
+    static Map<String, JmhBaseline> byName(final Run run) {
+        final List<RowKey> keys = run.rows().stream()
+                .filter(row -> !run.hasManifest() && row.suite().isEmpty())
+                .map(Row::key)
+                .toList();
+        final Set<String> parameters = new TreeSet<>(Set.of(METHOD));
+        keys.forEach(key -> parameters.addAll(key.params().keySet()));
+
+        final Map<String, JmhBaseline> byName = new LinkedHashMap<>();
+        for (final String parameter : parameters) {
+            final Map<String, Set<String>> benchmarksByValue = new LinkedHashMap<>();
+            keys.stream()
+                    .filter(key -> !value(key, parameter).isEmpty())
+                    .collect(Collectors.groupingBy(
+                            key -> sharedName(key, parameter),
+                            LinkedHashMap::new,
+                            Collectors.mapping(key -> value(key, parameter), Collectors.toCollection(TreeSet::new))))
+                    .forEach((benchmark, values) -> values.stream()
+                            .filter(any -> values.size() > 1)
+                            .forEach(value -> benchmarksByValue
+                                    .computeIfAbsent(value, any -> new TreeSet<>())
+                                    .add(benchmark)));
+            benchmarksByValue.forEach((value, benchmarks) -> {
+                final JmhBaseline baseline = new JmhBaseline(parameter, value, benchmarks);
+                byName.put(baseline.name(), baseline);
+            });
+        }
+        byName.values().stream()
+                .collect(Collectors.groupingBy(JmhBaseline::value))
+                .forEach((value, baselines) -> {
+                    if (baselines.size() == 1) {
+                        byName.putIfAbsent(value, baselines.get(0));
+                    }
+                });
+        return byName;
+    }
+
+    /** Returns a row's value of a parameter, or its method. */
+    static String value(final RowKey key, final String parameter) {
+        return parameter.equals(METHOD)
+                ? key.benchmark().substring(key.benchmark().lastIndexOf('.') + 1)
+                : key.param(parameter);
+    }
+
+    /** Returns the qualified name that rows share if they differ in a parameter: their benchmark, or else their class. */
+    static String sharedName(final RowKey key, final String parameter) {
+        return parameter.equals(METHOD) ? withoutMethod(key.benchmark()) : key.benchmark();
+    }
+
+    private static String withoutMethod(final String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('.')));
+    }
+
+    /** Returns the method's name, or {@code parameter=value}. */
+    String name() {
+        return parameter.equals(METHOD) ? value : parameter + '=' + value;
+    }
+
+    boolean appliesTo(final RowKey key) {
+        return benchmarks.contains(sharedName(key, parameter))
+                && !value(key, parameter).isEmpty();
+    }
+
+    /** Returns the title of a row's table. */
+    String title(final RowKey key) {
+        return parameter.equals(METHOD) ? withoutMethod(key.simpleName()) : key.simpleName();
+    }
+}
