@@ -29,10 +29,11 @@ class Comparison:
             the metric of the tables.
     """
 
-    def __init__(self, df: pd.DataFrame, tables: Callable[[], str] | None) -> None:
+    def __init__(self, df: pd.DataFrame, tables: Callable[[], str] | None, metrics: Iterable[str] = ()) -> None:
         """Wraps the records. Use ``Results.compare`` instead."""
         self.df = df
         self._tables = tables
+        self._metrics = list(metrics)
 
     def to_latex(
         self,
@@ -44,6 +45,7 @@ class Comparison:
     ) -> str | None:
         r"""Renders each scenario's values and ratios as a LaTeX table, which needs ``\usepackage{booktabs}``.
 
+        It has each metric that ``compare`` was given, or else the primary one, as the terminal's table has.
         Runs stand side by side. A ratio is the value divided by that of its baseline. Text from the runs is escaped.
 
         Args:
@@ -90,10 +92,13 @@ class Comparison:
         Path(buf).write_text(text, encoding="utf-8")
         return None
 
+    def _is_shown(self) -> pd.Series:
+        return self.df.lead | self.df.metric.isin(self._metrics)
+
     def _lead_records(self, kind: str | None) -> pd.DataFrame:
         # The result of a sweep is its max rate, and not each rate that it tried.
         is_max_rate = self.df.metric == "max-rate"
-        lead = self.df[self.df.lead & (is_max_rate | ~self.df.run.isin(self.df.run[is_max_rate]))]
+        lead = self.df[self._is_shown() & (is_max_rate | ~self.df.run.isin(self.df.run[is_max_rate]))]
         if kind is None:
             kind = next((each for each in _KINDS if lead.ratio[lead.kind == each].notna().any()), "within")
         if kind not in set(lead.kind):
@@ -105,7 +110,7 @@ class Comparison:
         if self._tables:
             return self._tables()
         columns = ["kind", "scenario", "row", "run", "metric", "value_text", "baseline", "outcome"]
-        return self.df.loc[self.df.lead, columns].fillna("").to_string(index=False)
+        return self.df.loc[self._is_shown(), columns].fillna("").to_string(index=False)
 
     def __repr__(self) -> str:
         """Returns the tables of the terminal, or the lead records of selected rows."""

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import math
+import os
+import re
 import textwrap
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -24,6 +26,9 @@ _DASHES = ("-", (0, (5, 2)), (0, (5, 2, 1, 2)), (0, (2, 2)), (0, (8, 2)))
 _MARKERS = "os^Dv<>Ph*"
 _MAX_MARKED_POINTS, _MAX_BANDS = 40, 6
 _POINTS_PER_INCH = 72
+_MAX_LINES, _MAX_OVERHANG = 5, 3
+# A long name breaks after punctuation, or between the words of its camel case.
+_NAME_BREAK = re.compile(r"(?<=[_?&+/:,=-])|(?<=\D\.)|(?<=[a-z])(?=[A-Z])")
 # The mean width of a character and the distance of two lines, relative to the font size.
 _CHARACTER_WIDTH, _LINE_HEIGHT = 0.58, 1.5
 # A narrower figure has its legend below the axes.
@@ -69,7 +74,7 @@ def panels(
         for index, each in enumerate(axes):
             if index % columns:
                 each.set_ylabel("")
-    handles.update(_special_handles(charts))
+    handles = {**dict(zip(_without_shared_class(list(handles)), handles.values())), **_special_handles(charts)}
     width = _inches(axes[0]) * columns
     is_beside = width >= _MIN_WIDTH_FOR_SIDE_LEGEND and not any(_side_notes(chart, width) for chart in charts)
     _legend(axes, columns, handles, is_beside, may_grow=ax is None)
@@ -120,12 +125,26 @@ def _wrap(text: str, inches: float) -> str:
     first, comma, second = text.rpartition(", ")
     if len(text) > width and comma and max(len(first), len(second)) < width:
         return f"{first},\n{second}"
-    return textwrap.fill(text, width, max_lines=4, placeholder="...")
+    lines = [""]
+    for word in re.split(r"(?<= )", text):
+        for part in [word] if len(word.rstrip()) <= width else _NAME_BREAK.split(word):
+            if lines[-1] and len((lines[-1] + part).rstrip()) > width:
+                lines.append("")
+            lines[-1] += part
+    # Only a word without any structure, and far too long, is cut.
+    lines = [part for line in lines for part in textwrap.wrap(line, width + _MAX_OVERHANG)]
+    return "\n".join(lines if len(lines) <= _MAX_LINES else [*lines[: _MAX_LINES - 1], "..." + lines[-1]])
+
+
+def _without_shared_class(names: Sequence[str]) -> list[str]:
+    """Drops the package, class, method and parameters with which the names of all JMH rows begin."""
+    shared = re.match(r"(?:(?:\w+\.)*[A-Z][\w$]*\.(?:\S+ )*)?", os.path.commonprefix(list(names)))[0]
+    return [name[len(shared) :] or name for name in names] if len(set(names)) > 1 else list(names)
 
 
 def _category_names(chart: dict, inches: float) -> list[str]:
     room = 0.42 * inches if chart.get("horizontal") else 0.7 * inches / max(1, len(chart["names"]))
-    return [_wrap(name, room) for name in chart["names"]]
+    return [_wrap(name, room) for name in _without_shared_class(chart["names"])]
 
 
 def _height(chart: dict, width: float) -> float:
@@ -145,7 +164,7 @@ def _new_axes(charts: Sequence[dict], columns: int, share: bool) -> list[Axes]:
     rows = math.ceil(len(charts) / columns)
     height = max(_height(chart, width / columns) for chart in charts)
     if len(charts) > 1 and not charts[0].get("horizontal"):
-        height *= 0.8 if rows == 1 else 0.65
+        height *= 0.8 if rows == 1 else 0.65 if columns > 1 else 0.9
     figure, grid = plt.subplots(
         rows, columns, figsize=(width, rows * height), layout="constrained", squeeze=False, sharex=share, sharey=share
     )
@@ -159,19 +178,39 @@ def _new_axes(charts: Sequence[dict], columns: int, share: bool) -> list[Axes]:
     return axes
 
 
-def _position(percentile: float) -> float:
+def _position(percentile: float | np.ndarray) -> np.ndarray:
     """Returns the place of a percentile on a log 1/(1-q) axis."""
-    return -math.log10(1 - percentile / 100)
+    return -np.log10(np.maximum(1 - np.asarray(percentile) / 100, 1e-15))
+
+
+def _percentile(position: float | np.ndarray) -> np.ndarray:
+    return 100 * (1 - 10.0 ** -np.asarray(position))
+
+
+class _PercentileLocator(ticker.Locator):
+    """Puts a tick at as many percentiles in view as have room for their labels, starting with the most common ones."""
+
+    def __call__(self) -> list[float]:
+        start, end = _position(self.axis.get_view_interval())
+        inches = self.axis.axes.bbox.width / self.axis.axes.figure.dpi
+        character = _CHARACTER_WIDTH * _font_inches() * (end - start) / inches  # in units of the axis
+        ticks = {}
+        for name in ["99", "50", "90", *("99." + "9" * nines for nines in range(1, 10))]:
+            place = _position(float(name))
+            gaps = (abs(place - other) - (len(name) + len(text) + 2) / 2 * character for text, other in ticks.items())
+            if start - 1e-6 <= place <= end + 1e-6 and min(gaps, default=1) > 0:
+                ticks[name] = place
+        return sorted(map(float, ticks))
 
 
 def _draw_lines(ax: Axes, chart: dict) -> dict:
     """Returns the legend's handle for each name."""
     handles, stacked = {}, {}
     is_percentile = chart["x"]["scale"] == "percentile"
+    if is_percentile:
+        ax.set_xscale("function", functions=(_position, _percentile))
     for line in chart["lines"]:
         marks = _marks(line)
-        if is_percentile:
-            marks = [mark._replace(x=_position(mark.x)) for mark in marks]
         if line["kind"] == "intervals":
             handle = _draw_intervals(ax, line, marks)
         elif line["kind"] == "reference":
@@ -253,7 +292,9 @@ def _draw_points(ax: Axes, chart: dict, line: dict, marks: Sequence[Mark]) -> Li
         tick = {"marker": "|" if is_horizontal else "_", "markersize": 2.6 * plt.rcParams["lines.markersize"]}
         style = {"linestyle": "", "markeredgewidth": 1.6, **tick} if "names" in chart else {"linestyle": ":"}
     elif shape == "events":
-        style = {"linestyle": "", "marker": "o", "fillstyle": "none", "markeredgewidth": 0.8}
+        # Not a ring, because a hollow mark means an uncertain value.
+        style = {"linestyle": "", "marker": "o", "markeredgewidth": 0, "alpha": 0.45}
+        style["markersize"] = (0.7 if is_horizontal else 1) * plt.rcParams["lines.markersize"]
     elif shape == "points":
         style = {"linestyle": "", "marker": marker}
     else:
@@ -310,7 +351,8 @@ def _format(ax: Axes, chart: dict, peers: Sequence[dict]) -> None:
         limits = (-0.5, len(names) - 0.5)
         ax.set(**{"ylim": limits[::-1]} if is_horizontal else {"xlim": limits})
     elif chart["x"]["scale"] == "percentile":
-        _format_percentiles(ax, inches)
+        x_axis.set_major_locator(_PercentileLocator())
+        x_axis.set_major_formatter(lambda value, _: f"{value:.12g}")
     elif chart["x"]["unit"] == "date":
         locator = dates.AutoDateLocator()
         x_axis.set(major_locator=locator, major_formatter=dates.ConciseDateFormatter(locator))
@@ -341,20 +383,6 @@ def _include_zero(axis: Axis) -> None:
     low, high = axis.get_data_interval()
     if low >= 0 and high > 0:
         _set_limits(axis, -0.02 * high if low == 0 and axis.axis_name == "y" else 0, 1.05 * high)
-
-
-def _format_percentiles(ax: Axes, inches: float) -> None:
-    """Sets a tick at as many percentiles as fit, starting with the most common ones."""
-    end = ax.get_xlim()[1]
-    character = _CHARACTER_WIDTH * _font_inches() * end / (0.55 * inches)  # in units of the axis
-    candidates = {"99": 2, "50": _position(50), "90": 1}
-    candidates.update({"99." + "9" * (nines - 2): nines for nines in range(3, math.ceil(end))})
-    ticks = {}
-    for name, place in candidates.items():
-        is_free = all(abs(place - other) > (len(name) + len(text)) / 2 * character for text, other in ticks.items())
-        if is_free and place <= end:
-            ticks[name] = place
-    ax.set_xticks(list(ticks.values()), list(ticks))
 
 
 def _format_numbers(axis: Axis, description: dict, positions: Sequence[float], is_narrow: bool) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import warnings
 from collections.abc import Mapping, Sequence
 
@@ -18,6 +19,16 @@ _MIN_LOG_RANGE = 10
 _AXIS_UNITS = {"ns": "time", "ns/op": "time", "1/s": "count", "%": "percent", "B": "bytes", "date": "date"}
 _ERROR_BARS = {"ci": "95% CI within a run", "range": "min to max of forks", "jmh": "JMH's 99.9% CI", None: ""}
 _MISSING = "none"
+# The ticks of these axes have the unit.
+_AXIS_LABELS = {
+    "link_delay_ns": "one-way delay",
+    "link_loss_percent": "packet loss",
+    "link_bits_per_s": "link rate",
+    "messageBytes": "message size",
+    "rate": "offered rate",
+    "started_at": "start of the run",
+    "jmh.threads": "threads",
+}
 
 
 def describe(
@@ -68,7 +79,7 @@ def describe(
         is_date = units.get(x) == "date"
         frame = frame.assign(_x=dates.date2num(frame[x].to_numpy("datetime64[us]")) if is_date else frame[x])
         x_unit = _AXIS_UNITS.get(units.get(x, ""), "number")
-        x_label = x + (f" ({units[x]})" if x_unit == "number" and units.get(x) else "")
+        x_label = _words(x) + (f" ({units[x]})" if x_unit == "number" and units.get(x) else "")
         chart["x"] = {"label": x_label, "unit": x_unit, "scale": "linear" if is_date else _scale(frame._x, logx)}
     else:
         texts = _texts(frame, x, units)
@@ -96,6 +107,10 @@ def describe(
         }
         for title, panel in frame.groupby("_col", sort=False)
     ]
+
+
+def _words(column: str) -> str:
+    return _AXIS_LABELS.get(column) or re.sub(r"(?<=[a-z])[A-Z](?=[a-z])", lambda hump: f" {hump[0].lower()}", column)
 
 
 def _values(column: pd.Series) -> str:
@@ -139,7 +154,8 @@ def _texts(frame: pd.DataFrame, column: str | None, units: Mapping[str, str]) ->
         return [""] * len(frame)
     if pd.api.types.is_numeric_dtype(frame[column]) and frame[column].dtype != bool:
         unit = _AXIS_UNITS.get(units.get(column, ""), "number")
-        return [f"{column}={_MISSING if pd.isna(v) else _text.number(v, unit)}" for v in frame[column]]
+        prefix = f"{_AXIS_LABELS[column]} " if column in _AXIS_LABELS else f"{column}="
+        return [f"{prefix}{_MISSING if pd.isna(v) else _text.number(v, unit)}" for v in frame[column]]
     return [f"{column}={_MISSING}" if pd.isna(value) else str(value) for value in frame[column]]
 
 

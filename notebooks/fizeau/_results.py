@@ -82,6 +82,14 @@ def _warn(errors: str, stacklevel: int) -> None:
             warnings.warn(line, stacklevel=stacklevel)
 
 
+def _lacks_named_run(errors: str, arguments: list[str]) -> bool:
+    """Returns whether an error is about a run that the caller has named, and not only about an entry of a directory."""
+    names = {*arguments, *(argument.partition("=")[2] for argument in arguments)} - {""}
+    paths = {path for name in names for path in (name, Path(name), str(Path(name)).removesuffix(".zip"))}
+    prefixes = tuple(f"fizeau: {path}: " for path in paths)
+    return any(line.startswith(prefixes) and "as a duplicate of" not in line for line in errors.splitlines())
+
+
 def _read_csv(source: object, **types: type) -> pd.DataFrame:
     types = {**dict.fromkeys(_TEXT_COLUMNS, str), **types}
     return pd.read_csv(source, dtype=types, keep_default_na=False, na_values=[""], float_precision="round_trip")
@@ -96,7 +104,7 @@ class _Export:
         self._tables = {}
         process = _launcher.call("export", "--format", "csv", "--out", self.directory, "--", *arguments)
         count = len(self.table("runs")) if (self.directory / "runs.csv").exists() else 0
-        if process.returncode != 0 and count < len(arguments):
+        if process.returncode != 0 and (count == 0 or _lacks_named_run(process.stderr, arguments)):
             raise _launcher.FizeauError(process.stderr.replace(f"{self.directory}: ", "").strip())
         _warn(process.stderr, stacklevel=4)
         self.runs = self.table("runs").assign(started_at=_times, ended_at=lambda runs: _times(runs, "ended_at"))
@@ -249,7 +257,7 @@ class Results:
 
     def plot(
         self,
-        y: str | None = None,
+        y: str | Iterable[str] | None = None,
         *,
         x: str | None = None,
         hue: str | None = None,
@@ -264,7 +272,8 @@ class Results:
         """Draws a metric by other columns. A cross marks an invalid row, and a hollow point an uncertain value.
 
         Args:
-            y: a metric, such as ``p99`` or ``throughput``. The default is the rows' primary metric.
+            y: a metric, such as ``p99`` or ``throughput``. Several get a panel each. The default is the rows'
+                primary metric.
             x: a column of ``df``. A numeric one gives lines, and any other a dot per category. The default is a dot
                 per row.
             hue: the column whose values get different colours.
@@ -289,19 +298,23 @@ class Results:
                 raise ValueError(_text.unknown("column", column, self._rows))
         if x is None and "run" not in (style, col) and self._rows.run.nunique() > 1:
             hue = hue or "run"
-        charts = _plot.describe(
-            self._records_of(y),
-            ["run", "benchmark", "mode", *self._export.parameters],
-            self._export.units,
-            x=x,
-            hue=hue,
-            style=style,
-            col=col,
-            errorbar=errorbar,
-            logx=logx,
-            logy=logy,
-        )
-        return _draw.panels(charts, ax, col_wrap or (1 if charts[0].get("horizontal") else None), share=True)
+        metrics = [y] if y is None or isinstance(y, str) else list(y) or [None]
+        charts = []
+        for metric in metrics:
+            charts += _plot.describe(
+                self._records_of(metric),
+                ["run", "benchmark", "mode", *self._export.parameters],
+                self._export.units,
+                x=x,
+                hue=hue,
+                style=style,
+                col=col,
+                errorbar=errorbar,
+                logx=logx,
+                logy=logy,
+            )
+        columns = col_wrap or (1 if charts[0].get("horizontal") else None)
+        return _draw.panels(charts, ax, columns, share=len(metrics) == 1)
 
     def _records_of(self, metric: str | None) -> pd.DataFrame:
         frame = self.df.dropna(subset=["value"])
@@ -323,7 +336,8 @@ class Results:
         """Draws the whole latency distributions: the report's percentile charts, with a panel per scenario.
 
         Each curve is the merged histogram of a row, reaches the maximum, and is dotted where it is uncertain. The band
-        is the range of its forks. The curves of several runs share a panel.
+        is the range of its forks. The curves of several runs share a panel, and all panels share their axes. The x
+        axis is in percent, so ``ax.set_xlim(right=99.9)`` and ``ax.axvline(99)`` work.
 
         Args:
             col_wrap: the number of columns of panels.
@@ -345,7 +359,7 @@ class Results:
             raise ValueError("no row has a histogram; that needs a suite with latencies, or JMH's mode sample")
         if len(runs) > 1:
             _plot.tell_runs_apart([line for chart in merged.values() for line in chart["lines"]], runs)
-        return _draw.panels(list(merged.values()), ax, col_wrap)
+        return _draw.panels(list(merged.values()), ax, col_wrap, share=True)
 
     def _name_differences(self, lines: list[dict]) -> None:
         """Adds to each name the parameters that differ between runs, which a title omits if its run has one value."""
@@ -370,9 +384,9 @@ class Results:
         Selecting rows with ``query`` changes no verdict: a correction for multiple comparisons still counts all rows.
 
         Args:
-            baseline: a transport, variant or parameter value that the other rows of its run are compared with; or the
-                name of the side that the other sides are compared with. The defaults are each run's own baseline, and
-                the first side.
+            baseline: a transport, variant, parameter value or JMH method that the other rows of its run are compared
+                with; or the name of the side that the other sides are compared with. The defaults are each run's own
+                baseline, and the first side.
             metric: the metrics to compare, such as ``p99.9``, instead of the suites' primary ones.
             threshold: the equivalence margin, such as ``"2%"``.
             force: whether to compare the values of sides whose machines, topologies or parameter values differ.
@@ -382,7 +396,8 @@ class Results:
                 compared cause a warning.
         """
         is_side = baseline in set(self._export.runs.side) and baseline not in set(self._rows.name)
-        options = [f"--metric={each}" for each in ([metric] if isinstance(metric, str) else metric)]
+        metrics = [metric] if isinstance(metric, str) else list(metric)
+        options = [f"--metric={each}" for each in metrics]
         options += [f"--baseline={baseline}"] if baseline and not is_side else []
         options += [f"--threshold={threshold}"] if threshold else []
         options += ["--force"] if force and len(self._export.runs) > 1 else []
@@ -393,7 +408,7 @@ class Results:
         _warn(process.stderr, stacklevel=3)
         records = _read_csv(io.StringIO(process.stdout), row=str)
         if not self._is_selection:
-            return Comparison(records, lambda: self._printed(options, first_side))
+            return Comparison(records, lambda: self._printed(options, first_side), metrics)
         selected = self._export.identities.merge(self.df[[*_KEY, "side", "metric"]])
         keys = {
             (owner, record.benchmark_full, _declared(record.params), record.metric)
@@ -404,7 +419,7 @@ class Results:
         is_selected = [
             key in keys for key in zip(owners, records.benchmark_full, map(_declared, records.params), records.metric)
         ]
-        return Comparison(records[is_selected].reset_index(drop=True), None)
+        return Comparison(records[is_selected].reset_index(drop=True), None, metrics)
 
     @property
     def _is_selection(self) -> bool:

@@ -35,14 +35,14 @@ def jmh_file(path, change):
 
 class LoadTest(FigureTest):
     def test_named_runs_form_sides(self):
-        results = fizeau.load(xeon=STORED["overview"], epyc=[STORED["quick"], STORED["sizes"]])
+        results = fizeau.load(epyc=STORED["overview"], xeon=[STORED["quick"], STORED["sizes"]])
 
-        self.assertEqual(list(results.runs.run), ["xeon", "epyc 1", "epyc 2"])
+        self.assertEqual(list(results.runs.run), ["epyc", "xeon 1", "xeon 2"])
         self.assertEqual(
-            set(zip(results.df.run, results.df.side)), set(zip(results.runs.run, ["xeon", "epyc", "epyc"]))
+            set(zip(results.df.run, results.df.side)), set(zip(results.runs.run, ["epyc", "xeon", "xeon"]))
         )
         self.assertTrue(all(name in repr(results) for name in results.runs.run))
-        self.assertEqual(set(results.compare("epyc").df.query("kind == 'between'").baseline), {"epyc"})
+        self.assertEqual(set(results.compare("xeon").df.query("kind == 'between'").baseline), {"xeon"})
 
     def test_a_directory_of_files_with_equal_names_keeps_each(self):
         results = fizeau.load(EXAMPLES.glob("*/jmh.json"))
@@ -80,6 +80,17 @@ class LoadTest(FigureTest):
     def test_a_missing_run_is_an_error_even_among_others(self):
         with self.assertRaisesRegex(fizeau.FizeauError, "nowhere: no such run"):
             fizeau.load(STORED["jmh"], "nowhere")
+        directory = temporary_directory(self)
+        for jdk in ("jdk17", "jdk25"):
+            shutil.copy(EXAMPLES / jdk / "jmh.json", directory / f"{jdk}.json")
+        with self.assertRaisesRegex(fizeau.FizeauError, "typo: no such run"):
+            fizeau.load(directory, "typo")
+
+    def test_the_frame_has_the_cpu_time_of_the_table(self):
+        frame = stored("overview").query("suite == 'roundtrip'").df.query("label == 'CPU/msg'")
+
+        self.assertEqual(len(frame), 4)
+        self.assertTrue(all(text in repr(stored("overview")) for text in frame.text))
 
     def test_an_unreadable_run_of_a_directory_is_a_warning(self):
         directory = temporary_directory(self)
@@ -166,6 +177,32 @@ class PlotTest(FigureTest):
         mixed = stored("jmh").query("(algorithm == 'crc32') == (bytes == 64) and algorithm != 'adler32'")
         with self.assertRaisesRegex(ValueError, "differ in algorithm"):
             mixed.plot(x="bytes")
+
+    def test_several_metrics_get_a_panel_each(self):
+        axes = stored("overview").query("suite == 'roundtrip'").plot(["p50", "p99"])
+
+        self.assertEqual([ax.get_xlabel()[:3] for ax in axes], ["p50", "p99"])
+        self.assert_readable(axes)
+
+    def test_the_percentile_axis_is_in_percent(self):
+        axes = stored("quick").percentiles()
+        self.assertEqual(len({(ax.get_xlim(), ax.get_ylim()) for ax in axes}), 1)
+
+        axes[0].set_xlim(right=99.9)
+        axes[0].figure.draw_without_rendering()
+        self.assertEqual(list(axes[0].get_xticks()), [50, 90, 99, 99.9])
+        x90, x99, x999 = axes[0].transData.transform([(90, 1), (99, 1), (99.9, 1)])[:, 0]
+        self.assertAlmostEqual(x99 - x90, x999 - x99, places=3)
+
+    def test_axes_and_names_are_words(self):
+        links = stored("links").query("suite == 'throughput'")
+        self.assertEqual(links.plot(x="link_loss_percent", hue="name", style="congestion").get_xlabel(), "packet loss")
+
+        def rename(result):
+            result["benchmark"] = "a.b.ChecksumBenchmark.computeChecksumOfDirectBufferWithPrefetchingEnabled"
+
+        ax = fizeau.load(jmh_file(temporary_directory(self) / "a.json", rename)).plot()
+        self.assertIn("algorithm=crc32 bytes=64", [tick.get_text().replace("\n", " ") for tick in ax.get_yticklabels()])
 
     def test_runs_are_not_joined(self):
         results = fizeau.load(EXAMPLES.glob("*/jmh.json"))
@@ -263,10 +300,21 @@ class TextTest(FigureTest):
         process = subprocess.run(["pdflatex", "-interaction=nonstopmode", "paper"], cwd=directory, capture_output=True)
 
         self.assertEqual(process.returncode, 0, process.stdout[-2000:])
-        self.assertIn(r"tcp-blocking & 31.1 \textmu{}s & 2.21 [2.12, 2.30] \\", tables[0])
-        self.assertIn(r"ratio {[}95\% CI]", tables[0])
-        self.assertIn(r"tcp-nio & 14.0 \textmu{}s & 14.9 \textmu{}s & 1.0", tables[-2])
+        self.assertIn(r"tcp-blocking & {*}46.3 \textmu{}s & 5.50 [4.67, 6.46] \\", tables[0])
+        self.assertIn(r"ratio {[}96\% CI]", tables[0])
+        self.assertIn(r"tcp-nio & 8.42 \textmu{}s & 14.9 \textmu{}s & 1.7", tables[-2])
         self.assertNotIn(r"\input", tables[-1])
+
+    def test_a_table_has_every_selected_metric(self):
+        table = stored("overview").query("suite == 'roundtrip'").compare(metric=["p50", "p99"]).to_latex()
+
+        self.assertEqual((table.count("& p50 &"), table.count("& p99 &")), (1, 1))
+
+    def test_the_rows_of_a_jmh_file_are_compared(self):
+        frame = stored("jmh").compare(baseline="crc32").df.query("lead and row == 'adler32'")
+
+        self.assertEqual(len(frame), 3)
+        self.assertLess((frame.ratio - frame.value / frame.baseline_value).abs().max(), 1e-9)
 
     def test_the_ratio_of_two_single_runs_has_no_interval(self):
         between = fizeau.load(EXAMPLES.glob("*/jmh.json")).compare().df.query("kind == 'between' and lead")
@@ -279,7 +327,7 @@ class InterfaceTest(unittest.TestCase):
         program = "import sys; sys.modules['IPython'] = None; import fizeau; print(fizeau.load(sys.argv[1]))"
         output = subprocess.check_output([sys.executable, "-B", "-c", program, STORED["overview"]], cwd=HERE.parent)
 
-        self.assertIn(b"2.2x slower", output)
+        self.assertIn(b"5.5x slower", output)
 
     def test_every_public_name_has_a_docstring(self):
         for name in fizeau.__all__:

@@ -72,7 +72,7 @@ class StoredRunsTest(FigureTest):
             for key, chart in stored(name).charts.items():
                 if key == chart.name:
                     with self.subTest(name, chart=key):
-                        ax, description = chart.draw(), chart.description
+                        ax, description = np.ravel(chart.draw())[0], chart.description
                         drawn = {point[not description.get("horizontal")] for point in points(ax)}
                         lines = [line for line in description["lines"] if line["kind"] != "bars"]
                         self.assertLessEqual({m[1] for line in lines for m in line["marks"] if len(m) > 1}, drawn)
