@@ -10,7 +10,10 @@ import org.java_websocket.handshake.ClientHandshake;
 import org.java_websocket.handshake.ServerHandshake;
 import org.java_websocket.server.WebSocketServer;
 
-/** Java-WebSocket. Each response's callback sends the next request, so no thread waits. A stream yields while its queue is full. */
+/**
+ * Java-WebSocket. Each response's callback sends the next request, so no thread waits. A stream spins while its queue is full. If it
+ * yielded, Linux would often keep the library's writer on its CPU, where each message becomes a packet, at a third of the rate.
+ */
 final class WebSocketLoop {
     private static final int MAX_QUEUED_MESSAGES = 64;
 
@@ -38,7 +41,7 @@ final class WebSocketLoop {
         Side.pin();
         do {
             while (!Side.maySend() || ((WebSocketImpl) client.getConnection()).outQueue.size() >= MAX_QUEUED_MESSAGES) {
-                Thread.yield();
+                Thread.onSpinWait();
             }
             client.sendNext();
         } while (!Side.IS_ROUND_TRIP);

@@ -157,7 +157,7 @@ class PeersIT extends DifferentialCases {
                 + row.successfulForks().stream()
                         .map(fork -> fork.note(Notes.CORE_TO_CORE_NS))
                         .collect(Collectors.joining(" ")));
-        // The stream of the callback library includes its own yielding, which Fizeau excludes.
+        // The stream of the callback library includes its own spinning, which Fizeau excludes.
         if (Double.isFinite(expectedCpu[0]) && (isRoundTrip || !transport.equals("websocket"))) {
             assertAtMost(compare("CPU time", expectedCpu, measuredCpu), LIMIT);
         }
