@@ -11,7 +11,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -29,13 +32,12 @@ import org.openjdk.jmh.runner.IterationType;
  * ({@link LatencyResult}), and {@code messages:*}. It adds nothing for a benchmark that publishes no
  * {@link IterationMetrics}.
  *
- * <p>{@code -prof io.fizeau.bench.jmh.LatencyProfiler:hlog=DIR;prefix=TEXT} also writes each fork's histogram logs. The
+ * <p>{@code -prof io.fizeau.bench.jmh.LatencyProfiler:prefix=TEXT;hlog=DIR} also writes each fork's histogram logs. The
  * default prefix is the benchmark name and the fork's PID. Several prefixes, separated by commas, each get an equal part of the
  * measurement iterations. The timeline has GC pauses only with {@link io.fizeau.bench.common.stall.SafepointLog#jvmOption}.
  */
 public final class LatencyProfiler implements InternalProfiler {
-    private static final String HLOG_OPTION = "hlog=";
-    private static final String PREFIX_OPTION = "prefix=";
+    private static final Pattern OPTIONS = Pattern.compile("((prefix=(?<prefix>[^;]*);)?hlog=(?<hlog>.+))?");
 
     private final @Nullable Path directory;
     private final List<String> prefixes;
@@ -58,25 +60,17 @@ public final class LatencyProfiler implements InternalProfiler {
     }
 
     /**
-     * Creates a profiler with semicolon-separated options. A directory may contain semicolons too.
+     * Creates a profiler with options. The directory comes last, and so may contain semicolons.
      *
      * @throws ProfilerException if an option is unknown.
      */
     public LatencyProfiler(final String options) throws ProfilerException {
-        Path hlogDirectory = null;
-        String prefixOption = "";
-        for (final String option : options.split(";(?=\\w+=[^/]*$)|;(?=hlog=)", -1)) {
-            if (option.startsWith(HLOG_OPTION)) {
-                hlogDirectory = Path.of(option.substring(HLOG_OPTION.length()));
-            } else if (option.startsWith(PREFIX_OPTION)) {
-                prefixOption = option.substring(PREFIX_OPTION.length());
-            } else if (!option.isEmpty()) {
-                throw new ProfilerException(
-                        "unknown option '" + option + "': the known ones are hlog=DIR and prefix=TEXT");
-            }
+        final Matcher matcher = OPTIONS.matcher(options);
+        if (!matcher.matches()) {
+            throw new ProfilerException("unknown options '" + options + "': use hlog=DIR or prefix=TEXT;hlog=DIR");
         }
-        this.directory = hlogDirectory;
-        this.prefixes = List.of(prefixOption.split(",", -1));
+        this.directory = matcher.group("hlog") == null ? null : Path.of(matcher.group("hlog"));
+        this.prefixes = List.of(Objects.toString(matcher.group("prefix"), "").split(",", -1));
     }
 
     @Override

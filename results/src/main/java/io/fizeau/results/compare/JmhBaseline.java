@@ -60,18 +60,12 @@ record JmhBaseline(String parameter, String value, Set<String> benchmarks) {
 
     /** Returns a row's value of a parameter, or its method. */
     static String value(final RowKey key, final String parameter) {
-        return parameter.equals(METHOD)
-                ? key.benchmark().substring(key.benchmark().lastIndexOf('.') + 1)
-                : key.param(parameter);
+        return parameter.equals(METHOD) ? RowKey.methodName(key.benchmark()) : key.param(parameter);
     }
 
     /** Returns the qualified name that rows share if they differ in a parameter: their benchmark, or else their class. */
     static String sharedName(final RowKey key, final String parameter) {
-        return parameter.equals(METHOD) ? withoutMethod(key.benchmark()) : key.benchmark();
-    }
-
-    private static String withoutMethod(final String name) {
-        return name.substring(0, Math.max(0, name.lastIndexOf('.')));
+        return parameter.equals(METHOD) ? RowKey.className(key.benchmark()) : key.benchmark();
     }
 
     /** Returns the method's name, or {@code parameter=value}. */
@@ -86,6 +80,6 @@ record JmhBaseline(String parameter, String value, Set<String> benchmarks) {
 
     /** Returns the title of a row's table. */
     String title(final RowKey key) {
-        return parameter.equals(METHOD) ? withoutMethod(key.simpleName()) : key.simpleName();
+        return parameter.equals(METHOD) ? RowKey.className(key.simpleName()) : key.simpleName();
     }
 }

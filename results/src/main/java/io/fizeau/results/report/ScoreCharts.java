@@ -135,7 +135,7 @@ final class ScoreCharts {
         for (final List<ScenarioMember> ofClass : group(
                 members,
                 member -> List.of(
-                        className(member.key().benchmark()), member.row().mode()))) {
+                        RowKey.className(member.key().benchmark()), member.row().mode()))) {
             final List<ScenarioMember> categorical = new ArrayList<>();
             for (final List<ScenarioMember> rows : group(ofClass, ScoreCharts::declaredParameters)) {
                 numericParameter(rows)
@@ -223,7 +223,7 @@ final class ScoreCharts {
         final String benchmark = benchmarkName(first);
         return Document.joinNonEmpty(
                 ", ",
-                !differing(rows).contains(BENCHMARK) ? benchmark : isOneClass(rows) ? className(benchmark) : "",
+                !differing(rows).contains(BENCHMARK) ? benchmark : isOneClass(rows) ? RowKey.className(benchmark) : "",
                 name(
                         first,
                         fixed.stream().filter(name -> !name.equals(BENCHMARK)).toList()),
@@ -383,11 +383,7 @@ final class ScoreCharts {
     }
 
     private static boolean isOneClass(final List<ScenarioMember> rows) {
-        return group(rows, row -> className(row.key().benchmark())).size() == 1;
-    }
-
-    private static String className(final String benchmark) {
-        return benchmark.substring(0, Math.max(0, benchmark.lastIndexOf('.')));
+        return group(rows, row -> RowKey.className(row.key().benchmark())).size() == 1;
     }
 
     private static Collection<List<ScenarioMember>> group(

@@ -26,6 +26,16 @@ public record RowKey(String benchmark, Map<String, String> params) {
         return benchmark.substring(classDotIndex + 1);
     }
 
+    /** Returns the class of a benchmark's name, which is all before the method; empty if there is none. */
+    public static String className(final String benchmark) {
+        return benchmark.substring(0, Math.max(0, benchmark.lastIndexOf('.')));
+    }
+
+    /** Returns the method of a benchmark's name. */
+    public static String methodName(final String benchmark) {
+        return benchmark.substring(benchmark.lastIndexOf('.') + 1);
+    }
+
     /** Returns the value of a parameter, or an empty string if it is absent. */
     public String param(final String name) {
         return params.getOrDefault(name, "");

@@ -44,8 +44,7 @@ final class MultiRunDocument {
     private static final int MAX_NAME_WIDTH = 44;
 
     private static final String SINGLE_RUN_NOTE =
-            "A side of one run allows no verdict, because runs of one program differ"
-                    + " too: name several (old=A old=B new=C new=D), or use run --against.";
+            "A side of one run allows no verdict: add runs, or use run --against.";
 
     private final MultiRunTable table;
     private final MultiRunEvaluation evaluation;
@@ -84,13 +83,18 @@ final class MultiRunDocument {
                     .toList();
             final SideBySideTables layout = SideBySideTables.of(shown, runs);
             tables.addAll(layout.tables());
-            if (!hasOneRunPerSide) {
-                notes.add(singleRunNote());
-            } else if (!layout.hasRanges() && cells(shown).anyMatch(cell -> !Double.isNaN(cell.ratioToFirst()))) {
-                notes.add("In parentheses: the ratio to " + runs.get(0).name() + ". " + SINGLE_RUN_NOTE);
-            }
+            final boolean hasRatios = hasOneRunPerSide
+                    && !layout.hasRanges()
+                    && cells(shown).anyMatch(cell -> !Double.isNaN(cell.ratioToFirst()));
+            final String marks = marks(shown, layout.hasUnclearRatio());
+            notes.add(hasOneRunPerSide ? "" : singleRunNote());
             notes.add(layout.hasRanges() ? "A column has the range over its runs." : "");
-            notes.add(marks(shown, layout.hasUnclearRatio()));
+            notes.add(
+                    hasRatios
+                            ? ("In parentheses: the ratio to " + runs.get(0).name() + ". " + SINGLE_RUN_NOTE + ' '
+                                            + marks)
+                                    .strip()
+                            : marks);
         } else {
             tables.addAll(
                     hasOneRunPerSide ? 0 : tables.size(),
@@ -319,7 +323,7 @@ final class MultiRunDocument {
                 hasUnclearRatio ? SideBySideTables.UNCLEAR_MARK + " marks a ratio without a clear verdict" : "",
                 cells(tables).anyMatch(cell -> cell.value().isUncertain()) ? "~ marks an uncertain value" : "",
                 cells(tables).anyMatch(cell -> cell.value().isRescaled())
-                        ? "* marks a row that stopped early, and is scaled by its baseline"
+                        ? "* marks a row that stopped early, scaled by its baseline"
                         : "");
         return text.isEmpty() ? "" : text + '.';
     }

@@ -111,7 +111,7 @@ class SeveralRunsTest {
                         .out()
                         .lines())
                 .anyMatch(line -> line.matches(".* 5.5x slower .* 5.5x slower +slower in 2"))
-                .hasSizeLessThanOrEqualTo(42)
+                .hasSizeLessThanOrEqualTo(40)
                 .allMatch(line -> line.length() <= 100);
     }
 

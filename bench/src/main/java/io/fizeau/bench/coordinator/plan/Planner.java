@@ -27,8 +27,10 @@ import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Plans every kind of experiment. Only the selection of the rows differs between them. Stateless. */
 public final class Planner {
@@ -57,25 +59,12 @@ public final class Planner {
                     !experiment.isDefault(key) && !rows.hasComparison(),
                     "needs something to compare: select two transports or URLs, or use --against or variants");
         }
-        WHY.rejectIf(
-                experiment.get(WHY)
-                        && rows.schedule().rows().stream()
-                                .noneMatch(row -> Suites.forPlanning(row.benchmark())
-                                        .descriptor()
-                                        .diagnosed()),
-                "needs one of the suites "
-                        + String.join(
-                                ", ", Suites.labels(suite -> suite.descriptor().diagnosed())));
-        SLO.rejectIf(
-                experiment.kind() == ExperimentKind.SUITES
-                        && !experiment.get(SLO).isEmpty()
-                        && rows.schedule().rows().stream()
-                                .noneMatch(row -> Suites.forPlanning(row.benchmark())
-                                        .descriptor()
-                                        .messageLatency()),
-                "needs one of the suites "
-                        + String.join(
-                                ", ", Suites.labels(suite -> suite.descriptor().messageLatency())));
+        if (experiment.get(WHY)) {
+            requireSuite(WHY, rows, SuiteDescriptor::diagnosed);
+        }
+        if (experiment.kind() == ExperimentKind.SUITES && !experiment.get(SLO).isEmpty()) {
+            requireSuite(SLO, rows, SuiteDescriptor::messageLatency);
+        }
         for (final String id : experiment.get(METRIC)) {
             METRIC.rejectIf(
                     !rows.comparableMetrics().contains(id),
@@ -102,6 +91,16 @@ public final class Planner {
                 experiment.get(THRESHOLD),
                 experiment.get(FAIL_ON_REGRESSION),
                 experiment.get(STRICT));
+    }
+
+    private static void requireSuite(
+            final ExperimentKey<?> key, final RowPlan rows, final Predicate<SuiteDescriptor> supportsKey) {
+        key.rejectIf(
+                rows.schedule().rows().stream()
+                        .map(row -> Suites.forPlanning(row.benchmark()).descriptor())
+                        .noneMatch(supportsKey),
+                "needs one of the suites "
+                        + String.join(", ", Suites.labels(suite -> supportsKey.test(suite.descriptor()))));
     }
 
     private static Experiment withDecisions(final Experiment experiment, final RoundPolicy policy, final RowPlan rows) {

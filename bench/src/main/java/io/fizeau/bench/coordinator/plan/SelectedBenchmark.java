@@ -5,6 +5,7 @@ import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Topology;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.ImpairmentFeature;
@@ -91,6 +92,6 @@ record SelectedBenchmark(
     }
 
     String methodName() {
-        return benchmark.substring(benchmark.lastIndexOf('.') + 1);
+        return RowKey.methodName(benchmark);
     }
 }

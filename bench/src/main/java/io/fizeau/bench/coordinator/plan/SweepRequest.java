@@ -51,12 +51,9 @@ record SweepRequest(Experiment experiment) {
 
     void checkJmh() {
         for (final String argument : experiment.jmh()) {
-            if (ITERATION_OPTIONS.contains(argument)
-                    || argument.startsWith("arrivals=")
-                    || argument.startsWith(IterationExtension.PARAM + '=')) {
+            if (ITERATION_OPTIONS.contains(argument) || argument.startsWith(IterationExtension.PARAM + '=')) {
                 throw new ExperimentException(
-                        ExperimentYaml.JMH,
-                        "JMH's " + argument + " is not supported in a sweep: use --time and --arrivals");
+                        ExperimentYaml.JMH, "JMH's " + argument + " is not supported in a sweep: use --time");
             }
         }
     }

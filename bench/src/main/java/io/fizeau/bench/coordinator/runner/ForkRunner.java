@@ -388,7 +388,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         }
         options.addProfiler(ServerProfiler.class);
         final String prefixes = indexes.stream().map(RunFolder::forkPrefix).collect(Collectors.joining(","));
-        options.addProfiler(LatencyProfiler.class, "hlog=" + folder.histogramDirectory() + ";prefix=" + prefixes);
+        options.addProfiler(LatencyProfiler.class, "prefix=" + prefixes + ";hlog=" + folder.histogramDirectory());
         return options;
     }
 
