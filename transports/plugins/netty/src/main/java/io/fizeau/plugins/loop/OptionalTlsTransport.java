@@ -1,5 +1,6 @@
 package io.fizeau.plugins.loop;
 
+import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
@@ -27,6 +28,12 @@ public abstract class OptionalTlsTransport extends LoopTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
+        // The plaintext baseline of a row states tls=false, and keeps the row's other options.
+        for (final Option<?> option : List.of(TlsContexts.PROVIDER, TlsContexts.CLIENT_AUTH, TlsContexts.RESUME)) {
+            if (settings.isExplicit(option) && !settings.isExplicit(TLS)) {
+                throw TransportException.badRequest(name() + ": " + option.name() + " has no effect without tls=true");
+            }
+        }
         final Guarantees plain = super.guarantees(settings);
         return settings.get(TLS) ? plain.with(Guarantee.ENCRYPTED, Guarantee.AUTHENTICATED) : plain;
     }

@@ -97,4 +97,18 @@ class LoopTransportTest {
         assertThatThrownBy(() -> Transports.installed().resolve(spec).guarantees())
                 .hasMessageContaining(reason);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"netty?clientAuth=true", "grpc?provider=jdk", "http1?resume=true"})
+    void shouldRejectAnOptionOfTlsWithoutTls(String spec) {
+        Transports transports = Transports.installed();
+
+        assertThatThrownBy(() -> transports.resolve(spec).guarantees()).hasMessageContaining("without tls=true");
+        assertThat(transports
+                        .baselineOf(transports.resolve(spec + "&tls=true"))
+                        .orElseThrow()
+                        .guarantees()
+                        .all())
+                .doesNotContain(Guarantee.ENCRYPTED);
+    }
 }
