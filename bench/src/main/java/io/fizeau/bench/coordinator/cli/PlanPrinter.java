@@ -220,7 +220,7 @@ final class PlanPrinter implements RunListener {
                     + (experiment.get(NO_SLICES)
                             ? " (--no-slices)"
                             : JobControl.isAvailable()
-                                    ? " (for the tail percentile of --metric)"
+                                    ? " (for the tail percentile of --metric or --slo)"
                                     : " (this system cannot stop processes)"));
         } else if (plan.rows() instanceof SuitePlan rows) {
             println("Method: " + rows.slices().description());

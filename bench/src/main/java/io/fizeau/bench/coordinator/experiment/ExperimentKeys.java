@@ -400,7 +400,7 @@ public final class ExperimentKeys {
             ValueType.duration(Duration.ofMillis(1), Duration.ofDays(2)).withUnitSeconds(),
             "TIME",
             "the measured time of each row, divided among the planned rounds; default: the preset's time, raised to "
-                    + TAIL_DURATION.toSeconds() + "s for openloop");
+                    + TAIL_DURATION.toSeconds() + "s for openloop. Random loss can extend it");
     public static final ExperimentKey<Double> PRECISION = register(
             "precision",
             FOR_RUN,

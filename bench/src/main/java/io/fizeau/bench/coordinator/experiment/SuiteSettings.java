@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.experiment;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
@@ -81,7 +82,11 @@ public record SuiteSettings(
 
     /** Returns a copy without what a command line sets. */
     SuiteSettings withoutOverridden(final Experiment commandLine) {
-        final List<String> newJmh = new ArrayList<>(JmhArguments.withoutOverridden(jmh, commandLine.jmh()));
+        final List<String> overriding = new ArrayList<>(commandLine.jmh());
+        if (commandLine.has(ARRIVALS)) {
+            overriding.addAll(List.of("-p", Params.ARRIVALS + '=' + commandLine.get(ARRIVALS)));
+        }
+        final List<String> newJmh = new ArrayList<>(JmhArguments.withoutOverridden(jmh, overriding));
         // A suite's warm-up replaces an inherited -wi, but not that of the command line.
         newJmh.addAll(JmhArguments.only(commandLine.jmh(), "-wi"));
         final Map<String, SuiteSettings> newPerLink = new LinkedHashMap<>();

@@ -4,6 +4,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NO_SLICES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TIME_LIMIT;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
@@ -57,10 +58,11 @@ public record RoundPolicy(int rounds, Optional<Duration> timeLimit, boolean isSl
         final List<PlannedVariant> variants = experiment.variants();
         final boolean isOneTransport = variants.get(0).isNamed()
                 && variants.stream().map(catalog::client).distinct().count() == 1;
-        return experiment.get(METRIC).stream()
-                .mapToDouble(Metrics::percentOf)
-                .anyMatch(percent -> isOneTransport
-                        ? percent > Percentile.MAX_SLICED_PERCENT
-                        : percent >= Percentile.MAX_SLICED_PERCENT);
+        return experiment.get(SLO).stream().anyMatch(limit -> limit.percentile() > Percentile.MAX_SLICED_PERCENT)
+                || experiment.get(METRIC).stream()
+                        .mapToDouble(Metrics::percentOf)
+                        .anyMatch(percent -> isOneTransport
+                                ? percent > Percentile.MAX_SLICED_PERCENT
+                                : percent >= Percentile.MAX_SLICED_PERCENT);
     }
 }

@@ -51,9 +51,12 @@ record SweepRequest(Experiment experiment) {
 
     void checkJmh() {
         for (final String argument : experiment.jmh()) {
-            if (ITERATION_OPTIONS.contains(argument) || argument.startsWith(IterationExtension.PARAM + '=')) {
+            if (ITERATION_OPTIONS.contains(argument)
+                    || argument.startsWith("arrivals=")
+                    || argument.startsWith(IterationExtension.PARAM + '=')) {
                 throw new ExperimentException(
-                        ExperimentYaml.JMH, "JMH's " + argument + " is not supported in a sweep: use --time");
+                        ExperimentYaml.JMH,
+                        "JMH's " + argument + " is not supported in a sweep: use --time and --arrivals");
             }
         }
     }

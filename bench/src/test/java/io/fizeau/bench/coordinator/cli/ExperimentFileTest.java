@@ -334,4 +334,24 @@ class ExperimentFileTest {
     private String write(String yaml) throws IOException {
         return Files.writeString(home.resolve("e.yaml"), yaml).toString();
     }
+
+    @Test
+    void shouldLetTheArrivalsOfTheCommandLineOverrideThoseOfASuite() throws IOException {
+        Path file = Files.writeString(
+                home.resolve("e.yaml"), "{suites: openloop, perSuite: {openloop: {jmh: -p arrivals=poisson}}}");
+
+        assertThat(DryRun.of(home, "run", file.toString(), "--arrivals", "burst:20")
+                        .plan())
+                .contains("burst:20")
+                .doesNotContain("poisson");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"p50=1ms, false", "p99.9=1ms, true"})
+    void shouldNotSliceIfThatCouldRaiseTheLimitedPercentile(String slo, boolean isUnsliced) {
+        String plan =
+                DryRun.of(home, "run", "--suites", "roundtrip", "--slo", slo).plan();
+
+        assertThat(plan.contains("for the tail percentile")).isEqualTo(isUnsliced);
+    }
 }

@@ -20,7 +20,7 @@ class SlicePlanIT {
                 "--against self --no-slices                   | not time-sliced (--no-slices)",
                 "--against self --suites openloop             | not sliced (slices distort timers and queues)",
                 "--against self --suites balancing            | not sliced (slices distort timers and queues)",
-                "--against self --suites roundtrip --metric p99.9 | not time-sliced (for the tail percentile of --metric)",
+                "--against self --suites roundtrip --metric p99.9 | not time-sliced (for the tail percentile of --metric or --slo)",
                 "--against self -- -prof gc                   | not sliced (-prof",
                 "--against self -- -r 100ms                   | 2 slices of 50 ms",
                 "--transports tcp-nio --suites roundtrip      | not sliced (nothing to compare)",
