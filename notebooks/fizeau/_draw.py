@@ -402,7 +402,7 @@ def _format_numbers(axis: Axis, description: dict, positions: Sequence[float], i
     if len(spread) > 1 and np.diff(spread).min() >= np.ptp(spread) / (5.5 if is_narrow else 8.5):
         locator = ticker.FixedLocator(positions)
     elif not is_log or high / low < 4:
-        locator = ticker.MaxNLocator(4 if is_narrow else 6, steps=[1, 2, 5, 10])
+        locator = ticker.MaxNLocator(4 if is_narrow else 5 if axis.axis_name == "x" else 6, steps=[1, 2, 5, 10])
     else:
         decades = math.log10(high / low) * (1.5 if is_narrow else 1)
         multiples = (1, 2, 5) if decades < 1.7 else (1, 3) if decades < 3 else (1,)

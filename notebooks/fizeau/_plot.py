@@ -70,7 +70,7 @@ def describe(
         "y": {
             "label": label + (f", {_ERROR_BARS[errorbar]}" if has_bars else ""),
             "unit": unit,
-            "scale": _scale(frame.value, logy),
+            "scale": _scale(pd.concat([frame.value, frame._high]), logy),
         }
     }
     series = _series(frame, hue)
@@ -94,7 +94,7 @@ def describe(
     return [
         {
             **chart,
-            "title": title if col else _shared_title(frame),
+            "title": title if col else ", ".join(_shared_title_parts(frame)),
             "lines": [
                 {
                     **series[key],
@@ -146,6 +146,10 @@ def _row_labels(frame: pd.DataFrame, factors: Sequence[str], keys: Sequence[str 
     chosen = []
     for name in ["run", "title", "name", *factors]:
         chosen += _varying(frame, [name], [*keys, *chosen])
+    shared = _shared_title_parts(frame)
+    frame = frame.assign(
+        title=[", ".join(part for part in parts if part not in shared) or None for parts in _title_parts(frame)]
+    )
     return frame[chosen or ["name"]].apply(lambda values: ", ".join(map(str, values.dropna())), axis="columns")
 
 
@@ -207,8 +211,13 @@ def _legend_keys(series: dict) -> list[dict]:
     return [*hues.values(), *styles.values()]
 
 
-def _shared_title(frame: pd.DataFrame) -> str:
-    return frame.title.iloc[0] if frame.title.nunique(dropna=False) == 1 and frame.title.notna().all() else ""
+def _title_parts(frame: pd.DataFrame) -> list[list[str]]:
+    return [[] if pd.isna(title) else title.split(", ") for title in frame.title]
+
+
+def _shared_title_parts(frame: pd.DataFrame) -> list[str]:
+    first, *others = _title_parts(frame)
+    return [part for part in first if all(part in other for other in others)]
 
 
 def _mark(record: pd.Series) -> list:

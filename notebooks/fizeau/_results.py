@@ -392,11 +392,12 @@ class Results:
             force: whether to compare the values of sides whose machines, topologies or parameter values differ.
 
         Raises:
-            FizeauError: if the baseline or a metric is unknown. The message lists the known ones. Rows that cannot be
-                compared cause a warning.
+            FizeauError: if the baseline or every metric is unknown. The message lists the known ones. Rows and single
+                metrics that cannot be compared cause a warning.
         """
         is_side = baseline in set(self._export.runs.side) and baseline not in set(self._rows.name)
-        metrics = [metric] if isinstance(metric, str) else list(metric)
+        ids = dict(zip(self.df.label, self.df.metric)) | dict(zip(self.df.metric, self.df.metric))
+        metrics = [ids.get(each, each) for each in ([metric] if isinstance(metric, str) else metric)]
         options = [f"--metric={each}" for each in metrics]
         options += [f"--baseline={baseline}"] if baseline and not is_side else []
         options += [f"--threshold={threshold}"] if threshold else []

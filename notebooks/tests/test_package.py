@@ -184,6 +184,17 @@ class PlotTest(FigureTest):
         self.assertEqual([ax.get_xlabel()[:3] for ax in axes], ["p50", "p99"])
         self.assert_readable(axes)
 
+    def test_what_all_rows_share_is_in_the_title(self):
+        ax = stored("overview").query("suite == 'recovery'").plot("recovery:time")
+
+        self.assertIn("256 B", ax.get_title("left"))
+        self.assertFalse([label for label in ax.get_yticklabels() if "256 B" in label.get_text()])
+
+    def test_each_metric_of_a_latex_table_has_its_baseline(self):
+        latex = stored("tail").compare(metric=["p50", "p99.9", "CPU/msg"]).to_latex()
+
+        self.assertEqual(latex.count("& baseline"), 3)
+
     def test_the_percentile_axis_is_in_percent(self):
         axes = stored("quick").percentiles()
         self.assertEqual(len({(ax.get_xlim(), ax.get_ylim()) for ax in axes}), 1)

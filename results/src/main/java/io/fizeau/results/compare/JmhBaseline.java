@@ -78,8 +78,12 @@ record JmhBaseline(String parameter, String value, Set<String> benchmarks) {
                 && !value(key, parameter).isEmpty();
     }
 
-    /** Returns the title of a row's table. */
+    /** Returns the title of a row's table. It has the package only if two tables would otherwise have one title. */
     String title(final RowKey key) {
-        return parameter.equals(METHOD) ? RowKey.className(key.simpleName()) : key.simpleName();
+        final String name = sharedName(key, parameter);
+        final String simpleName = parameter.equals(METHOD) ? RowKey.className(key.simpleName()) : key.simpleName();
+        return benchmarks.stream().anyMatch(other -> !other.equals(name) && other.endsWith('.' + simpleName))
+                ? name
+                : simpleName;
     }
 }

@@ -82,13 +82,13 @@ final class OutcomeText {
         return factor(ratio) >= MIN_FACTOR ? factor(ratio) - 1 : Math.abs(ratio - 1);
     }
 
-    /** Returns "faster" or "slower" for a time or a rate, "lower" or "higher" for a counter, and otherwise "better" or "worse". */
+    /** Returns "faster" or "slower" for a time or a rate, "lower" or "higher" for a counter or a cost, and otherwise "better" or "worse". */
     static String word(final Metric metric, final double ratio) {
-        if (metric.kind() == MetricKind.COUNTER) {
+        if (metric.kind() == MetricKind.COUNTER || metric.kind() == MetricKind.COST) {
             return ratio < 1 ? "lower" : "higher";
         }
         final boolean isBetter = (ratio < 1) == (metric.better() == MetricDirection.LOWER);
-        if (metric.kind() != MetricKind.COST && SPEED_UNITS.contains(metric.unit())) {
+        if (SPEED_UNITS.contains(metric.unit())) {
             return isBetter ? "faster" : "slower";
         }
         return isBetter ? "better" : "worse";

@@ -6,6 +6,7 @@ import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.ResultsException;
@@ -159,6 +160,9 @@ final class ScenarioGrouper {
         if (!variantTransport.isEmpty() && row.key().transport().startsWith(variantTransport)) {
             params.put(SuiteDescriptor.TRANSPORT, row.key().transport().substring(variantTransport.length()));
         }
+        if (jmhBaseline.isPresent()) {
+            params.put(JmhResult.MODE, row.mode()); // a single shot is not comparable with an average time
+        }
         params.values().removeIf(String::isEmpty);
         return new RowKey(JmhBaseline.sharedName(row.key(), comparedParameter(suite)), params);
     }
@@ -176,7 +180,7 @@ final class ScenarioGrouper {
                 > 1;
         final boolean comparesTransports =
                 transportsDiffer && suite.comparedParameter().equals(SuiteDescriptor.TRANSPORT);
-        if (!plan.variants().isEmpty() && !comparesTransports) {
+        if (jmhBaseline.isPresent() || (!plan.variants().isEmpty() && !comparesTransports)) {
             return List.of();
         }
         final List<String> own =

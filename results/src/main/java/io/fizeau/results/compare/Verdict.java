@@ -39,7 +39,7 @@ public enum Verdict {
             "a tail is compared only if both rows cover the same rounds",
             "repeat the run with fixed rounds"),
     /** Host stalls determine the value of one side, and can explain the difference. */
-    HOST_STALLS("CPU stalls", "the host's CPU stalls can determine the value", "measure on idle, dedicated CPUs"),
+    HOST_STALLS("host stalls", "host stalls can explain the value", "measure on idle, dedicated CPUs"),
     /** A tail percentile comes from time slices, whose boundaries need not delay both sides equally. */
     SLICED_TAIL("time slices", "time slices can raise the tails of the two sides differently", "use --no-slices"),
     /** The transports differ, and a socket buffer that the kernel capped limits the row. */

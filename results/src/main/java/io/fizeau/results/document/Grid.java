@@ -71,7 +71,7 @@ public final class Grid {
     /**
      * Returns grids with all cells of this one, each within a width. The first remedy that suffices applies: the last column
      * continues on further lines between its phrases; long first cells get lines of their own; the columns are divided among
-     * several grids, which repeat the first.
+     * several grids, which repeat the first and those joined to it.
      */
     public List<Grid> fittedTo(final int maxWidth) {
         if (columns.size() < 2 || width() <= maxWidth) {
@@ -85,7 +85,7 @@ public final class Grid {
             }
         }
         final List<Grid> blocks = new ArrayList<>();
-        for (int start = 1; start < columns.size(); ) {
+        for (int start = keyColumnCount(); start < columns.size(); ) {
             int end = start + 1;
             while (end < columns.size()
                     && (columns.get(end).isJoined()
@@ -98,9 +98,20 @@ public final class Grid {
         return blocks;
     }
 
+    /** Returns how many columns name a row: the first, and those that are joined to it. */
+    private int keyColumnCount() {
+        int count = 1;
+        while (count < columns.size() - 1 && columns.get(count).isJoined()) {
+            count++;
+        }
+        return count;
+    }
+
     private Grid block(final int start, final int end, final int maxWidth) {
         return select(
-                IntStream.concat(IntStream.of(0), IntStream.range(start, end)).toArray(), maxWidth / 2);
+                IntStream.concat(IntStream.range(0, keyColumnCount()), IntStream.range(start, end))
+                        .toArray(),
+                maxWidth / 2);
     }
 
     /** Returns a grid with some columns, and without the rows that are empty in them. */

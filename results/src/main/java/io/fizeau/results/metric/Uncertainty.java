@@ -5,15 +5,15 @@ public enum Uncertainty {
     /** The data supports the value. */
     NONE(""),
     /** The value is noisy, but its confidence interval includes that noise. */
-    FEW_EPISODES("fewer than ten independent slow messages lie beyond it (raise --duration)"),
+    FEW_EPISODES("fewer than ten latency spikes exceed it (raise --duration)"),
     /** A mean under random loss lacks the recoveries that it is compared for. */
     FEW_LOSSES("most forks met no loss, so they need a longer --duration"),
     /** The value is that of the slowest fork, because the others cannot be merged with it. */
     UNUSABLE_LOG("a histogram log is missing or corrupt"),
     /** See {@link StallRule}. */
-    HOST_STALLS("the host's CPU stalls can determine it"),
+    HOST_STALLS("host stalls can explain it"),
     /** The load generator's own delay is a significant part of the value. */
-    SCHEDULE_LAG("the load generator was late (give it a CPU of its own, or lower the rate)"),
+    SCHEDULE_LAG("the load generator was late (use more CPUs, or lower --rates)"),
     /** The percentile is beyond {@link Percentile#MAX_SLICED_PERCENT}. */
     TIME_SLICES("time slices can raise it (use --no-slices)");
 

@@ -139,7 +139,10 @@ public record SuiteDescriptor(
         final Stream<Metric> percentiles = metrics().contains(Metrics.P99)
                 ? Stream.concat(Metrics.PERCENTILES.stream().map(Metrics::percentile), Stream.of(Metrics.MEAN))
                 : Stream.empty();
-        return Stream.concat(metrics().stream(), percentiles)
+        final Stream<Metric> sums = Stream.of(Metrics.CPU)
+                .filter(sum -> messageLatency || metrics().containsAll(SuiteColumn.CPU.metrics()));
+        return Stream.of(metrics().stream(), percentiles, sums)
+                .flatMap(stream -> stream)
                 .filter(metric -> metric.better() != MetricDirection.NEITHER
                         && metric.aggregation() == Aggregation.GEOMETRIC_MEAN)
                 .map(Metric::id)

@@ -5,6 +5,8 @@ import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.NamedRun;
 import io.fizeau.results.compare.RunComparison;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
@@ -12,6 +14,8 @@ import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetric;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Metric;
@@ -157,6 +161,9 @@ public final class MultiRunTable implements CommandOutput {
                 .flatMap(member -> cell.run().evaluation().comparisons(member).stream())
                 .filter(comparison -> !isLead(position, comparison.metric()))
                 .forEach(comparison -> records.add(record(position, comparison)));
+        cell.member()
+                .filter(member -> cell.isBaseline())
+                .ifPresent(member -> records.addAll(baselineRecords(position, cell, member)));
         records.forEach(record -> record.with("kind", "within")
                 .with("side", cell.run().side())
                 .with("run", cell.run().name())
@@ -165,6 +172,21 @@ public final class MultiRunTable implements CommandOutput {
                         "baseline_run",
                         cell.baseline().isEmpty() ? "" : cell.run().name()));
         return records;
+    }
+
+    /** Returns the baseline's own records for the selected metrics that do not lead. */
+    private static List<Fields> baselineRecords(final Position position, final Cell cell, final ScenarioMember member) {
+        final RunEvaluation evaluation = cell.run().evaluation();
+        final boolean isValid = cell.validity().isValid();
+        return evaluation.checks().selectedMetrics().stream()
+                .flatMap(id -> RowMetrics.find(member.row(), id).stream())
+                .map(RowMetric::metric)
+                .filter(metric -> !isLead(position, metric)
+                        && evaluation.comparison(member, metric).isEmpty())
+                .map(metric -> record(position, position.line().key(), evaluation.value(member, metric))
+                        .with("verdict", isValid ? "BASELINE" : Verdict.INVALID.name())
+                        .with("outcome", isValid ? "baseline" : Verdict.INVALID.label()))
+                .toList();
     }
 
     private Fields betweenFields(final RunComparison sides) {

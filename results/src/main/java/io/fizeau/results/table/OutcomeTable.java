@@ -381,9 +381,18 @@ final class OutcomeTable {
         if (scenario.baselines().size() > 1 && effect(member).isEmpty()) {
             parts.set(0, text + " vs " + name(scenario.member(lead.get().baseline())));
         }
-        evaluation.comparisons(member).stream()
-                .filter(other -> other.verdict().isDifference() && !isRedundant(other, lead.get()))
-                .forEach(other -> parts.add(other.metric().label() + ' ' + other.changeInWords()));
+        for (final MetricComparison other : evaluation.comparisons(member)) {
+            final boolean isSelected = evaluation
+                            .checks()
+                            .selectedMetrics()
+                            .contains(other.metric().id())
+                    && !other.metric().id().equals(lead.get().metric().id());
+            if (other.verdict().isDifference() && (isSelected || !isRedundant(other, lead.get()))) {
+                parts.add(other.metric().label() + ' ' + other.changeInWords());
+            } else if (isSelected) {
+                parts.add(other.metric().label() + ' ' + other.outcomeText());
+            }
+        }
         return parts;
     }
 

@@ -94,7 +94,7 @@ final class ProfileTables {
 
     private DocumentTable table(final Scenario scenario) {
         final List<GridColumn> columns =
-                new ArrayList<>(List.of(GridColumn.left(scenario.comparedParameter()), GridColumn.left("side")));
+                new ArrayList<>(List.of(GridColumn.left(scenario.comparedParameter()), GridColumn.leftJoined("side")));
         Stream.of("empty polls", "work").map(GridColumn::right).forEach(columns::add);
         Stream.of(CodeCategory.values()).forEach(category -> columns.add(GridColumn.right(category.label())));
         Stream.of("ctx sw", "B/msg").map(GridColumn::right).forEach(columns::add);

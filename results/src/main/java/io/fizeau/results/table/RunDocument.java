@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 final class RunDocument {
     /** The meaning of {@code ~}, for the legend of every table. */
     static final String UNCERTAINTY_LEGEND =
-            "CPU stalls can determine it, fewer than ten samples or episodes lie beyond the percentile (raise --duration), schedule lag is high, or it is beyond p99 and time-sliced.";
+            "host stalls can explain it, fewer than ten samples or episodes lie beyond the percentile (raise --duration), schedule lag is high, or it is beyond p99 and time-sliced.";
 
     private static final String RESCALED_LEGEND =
             "* marks a row that needed fewer rounds; its value is scaled to the host's speed in all rounds.";
@@ -319,7 +319,7 @@ final class RunDocument {
         return examples.stream()
                 .sorted(Comparator.comparing(finding -> finding.kind().category()))
                 .map(finding -> rowNames(member -> findings(member).anyMatch(finding::isLike)) + ": " + finding.text()
-                        + (hasOtherValues(finding) ? ". The details are those of " + firstRowWith(finding) + '.' : "."))
+                        + (hasOtherValues(finding) ? ". The numbers are those of " + firstRowWith(finding) + '.' : "."))
                 .toList();
     }
 

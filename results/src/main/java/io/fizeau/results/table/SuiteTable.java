@@ -87,11 +87,19 @@ final class SuiteTable {
                     GridColumn.right("forks"),
                     member -> Integer.toString(member.row().successfulForks().size()));
         }
+        // Few checks apply to a plain JMH file.
+        final boolean isValidityShown = evaluation.run().hasManifest()
+                || members.stream()
+                        .map(evaluation::validity)
+                        .anyMatch(validity ->
+                                !validity.isValid() || !validity.warnings().isEmpty());
         addColumn(
                 GridColumn.left("valid"),
-                member -> footnotes.validity(
-                        evaluation.validity(member).reasons(),
-                        evaluation.validity(member).warnings()));
+                member -> isValidityShown
+                        ? footnotes.validity(
+                                evaluation.validity(member).reasons(),
+                                evaluation.validity(member).warnings())
+                        : "");
         if (gridColumns.size() == 1) {
             // Grid would treat a single-cell row as a heading.
             gridColumns.add(GridColumn.left(""));
@@ -137,9 +145,14 @@ final class SuiteTable {
     static List<SuiteColumn> columns(
             final RunEvaluation evaluation, final List<Scenario> scenarios, final boolean isFull) {
         final SuiteDescriptor suite = scenarios.get(0).suite();
-        final List<Metric> keyMetrics = Stream.concat(
+        final List<Metric> keyMetrics = Stream.of(
                         scenarios.stream().flatMap(scenario -> scenario.primaryMetrics().stream()),
-                        scenarios.stream().map(evaluation::leadMetric))
+                        scenarios.stream().map(evaluation::leadMetric),
+                        evaluation.checks().selectedMetrics().stream()
+                                .filter(Metrics.PERCENTILES::contains)
+                                .filter(id -> suite.messageLatency())
+                                .map(Metrics::percentile))
+                .flatMap(stream -> stream)
                 .toList();
         // The goodput is the throughput in the unit of a link.
         final Set<String> keyMetricIds = keyMetrics.stream()
@@ -161,7 +174,9 @@ final class SuiteTable {
             declaredColumns.add(SuiteColumn.CPU);
         }
         final Set<String> presentMetricIds = declaredColumns.stream()
-                .flatMap(column -> column.metrics().stream())
+                .flatMap(column -> !isFull && column.equals(SuiteColumn.CPU)
+                        ? Stream.concat(column.metrics().stream(), Stream.of(Metrics.CPU))
+                        : column.metrics().stream())
                 .map(Metric::id)
                 .collect(Collectors.toSet());
         final List<SuiteColumn> columns = new ArrayList<>();

@@ -216,7 +216,8 @@ final class SweepDocument {
             case "FOUND" -> NumberFormats.rate(bracket.sustainedPerSecond()) + "/s: " + bracketText;
             case "INCONSISTENT" ->
                 NumberFormats.rate(bracket.sustainedPerSecond()) + "/s: " + bracketText
-                        + "; forks disagreed in between, so the uncertainty is " + bracketWidth(bracket);
+                        + "; forks disagreed in between, so the limit may be up to " + bracketWidth(bracket)
+                        + " higher";
             case "NONE_SUSTAINED" ->
                 "none: no rate was sustained by all forks"
                         + (Double.isNaN(bracket.failedPerSecond())

@@ -248,7 +248,7 @@ class CompareCommandTest {
                         olderJmhFile("c", "avgt", 100.2, String.format(bytes, "96.01")),
                         olderJmhFile("d", "avgt", 100.3, String.format(bytes, "96.02"))))
                 .isEqualTo(1);
-        assertThat(out.toString()).containsPattern("gc.alloc.rate.norm +48.0 B +96.0 B +2.0x worse");
+        assertThat(out.toString()).containsPattern("gc.alloc.rate.norm +48.0 B +96.0 B +2.0x higher");
     }
 
     @Test

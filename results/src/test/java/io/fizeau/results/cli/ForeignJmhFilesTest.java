@@ -60,7 +60,7 @@ class ForeignJmhFilesTest {
                 .containsPattern("B\\.one +110 us .* 241 ns");
         final String without = "\"rawData\": [[61149.0, 242646.0], [69871.0, 88733.0]]";
         execute("show", file("older.json", entry("p.B.one", "\"mode\": \"sample\",", without)));
-        assertThat(out.toString()).containsPattern("B\\.one +110 us [\\d.-]+ +2  yes");
+        assertThat(out.toString()).containsPattern("B\\.one +110 us [\\d.-]+ +2\n");
     }
 
     @Test
@@ -118,7 +118,7 @@ class ForeignJmhFilesTest {
                         "properties.json",
                         entry("p.B.one", "\"jvmArgs\": [\"-Dfile=/tmp/1\"],", FORKS),
                         entry("p.B.one", "\"jvmArgs\": [\"-Dfile=/tmp/2\"],", FORKS)));
-        assertThat(out.toString()).containsPattern("B\\.one .* 4  yes");
+        assertThat(out.toString()).containsPattern("B\\.one .* 4\n");
     }
 
     @Test

@@ -58,4 +58,27 @@ class JmhRowsTest {
         assertThat(outcome.status()).isEqualTo(ExitStatus.BAD_INPUT);
         assertThat(String.join("", outcome.errors())).contains("size=100", "seed=100", "remove");
     }
+
+    @Test
+    void shouldKeepPackagesAndModesApart() throws IOException {
+        StringJoiner results = new StringJoiner(",", "[", "]");
+        for (String row : new String[] {
+            "a.Bench.read avgt 1",
+            "a.Bench.write avgt 2",
+            "b.Bench.read avgt 1",
+            "b.Bench.write avgt 3",
+            "b.Bench.cold ss 500"
+        }) {
+            results.add("""
+                    {"benchmark": "%s", "mode": "%s", "primaryMetric": {"score": %s, "scoreUnit": "ns/op", "rawData": [[%3$s]]}}
+                    """.formatted((Object[]) row.split(" ", -1)));
+        }
+        Files.writeString(file, results.toString());
+
+        String text = RunCommands.execute("show", file, "--baseline", "read").out();
+
+        assertThat(text).contains("a.Bench ", "b.Bench ", " 2.00 ", " 3.00 ");
+        assertThat(text.lines().filter(line -> line.contains(" not interleaved ")))
+                .hasSize(2);
+    }
 }

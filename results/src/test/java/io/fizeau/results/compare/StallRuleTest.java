@@ -131,7 +131,7 @@ class StallRuleTest {
         assertThat(RunEvaluation.of(evaluation.run(), "", new RunChecks(List.of("p99"), 0, true, false))
                         .gate()
                         .lines())
-                .anyMatch(line -> line.contains("p99: the host's CPU stalls can determine"));
+                .anyMatch(line -> line.contains("p99: host stalls can explain"));
         assertThat(new SequentialStoppingRule(0, new RunChecks(List.of(), 0, true, false)).unresolvedRows(evaluation))
                 .isEmpty();
     }

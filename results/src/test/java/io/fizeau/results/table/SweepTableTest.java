@@ -57,7 +57,7 @@ class SweepTableTest {
         assertThat(text.replaceAll("\\s+", " "))
                 .contains(
                         "max rate 8000/s: 8000/s was sustained by all forks, 16k/s failed in all (last fork: p99 400.0 us, limit p99=100us)")
-                .contains("the uncertainty is 100 %", "(sustained in 1 of 2): p99 120.0 us");
+                .contains("may be up to 100 % higher", "(sustained in 1 of 2): p99 120.0 us");
     }
 
     @Test
