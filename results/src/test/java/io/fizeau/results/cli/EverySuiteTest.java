@@ -362,7 +362,8 @@ class EverySuiteTest {
                 if (comparison.verdict().isDifference()) {
                     assertThat(excludesOne).as(comparison.outcomeText()).isTrue();
                 } else if (comparison.outcomeText().matches("unclear \\(.* to .*")) {
-                    assertThat(comparison.outcomeText()).matches(".* (slower|worse) to .* (faster|better)\\)");
+                    assertThat(comparison.outcomeText())
+                            .matches(".* (slower|worse|higher) to .* (faster|better|lower)\\)");
                 }
             }
         }
