@@ -19,8 +19,8 @@ import org.agrona.MutableDirectBuffer;
 public final class RareFaultLayer implements TransformLayer {
     private static final Option<String> FAULT = Option.text("fault", "corrupt", "corrupt or lose");
 
-    /** Beyond the verification at the start of a fork. */
-    private static final int FAULTY_RESPONSE = 1_000;
+    /** Just beyond the 200 messages that a fork verifies at its start, so that a closed loop on a busy host reaches it too. */
+    private static final int FAULTY_RESPONSE = 250;
 
     @Override
     public String name() {
