@@ -191,7 +191,7 @@ class _PercentileLocator(ticker.Locator):
     """Puts a tick at as many percentiles in view as have room for their labels, starting with the most common ones."""
 
     def __call__(self) -> list[float]:
-        start, end = _position(self.axis.get_view_interval())
+        start, end = self.axis.get_transform().transform(self.axis.get_view_interval())
         inches = self.axis.axes.bbox.width / self.axis.axes.figure.dpi
         character = _CHARACTER_WIDTH * _font_inches() * (end - start) / inches  # in units of the axis
         ticks = {}
@@ -207,8 +207,6 @@ def _draw_lines(ax: Axes, chart: dict) -> dict:
     """Returns the legend's handle for each name."""
     handles, stacked = {}, {}
     is_percentile = chart["x"]["scale"] == "percentile"
-    if is_percentile:
-        ax.set_xscale("function", functions=(_position, _percentile))
     for line in chart["lines"]:
         marks = _marks(line)
         if line["kind"] == "intervals":
@@ -351,6 +349,9 @@ def _format(ax: Axes, chart: dict, peers: Sequence[dict]) -> None:
         limits = (-0.5, len(names) - 0.5)
         ax.set(**{"ylim": limits[::-1]} if is_horizontal else {"xlim": limits})
     elif chart["x"]["scale"] == "percentile":
+        # The 100th percentile has no place on this scale. As a limit, it means the end of the longest curve.
+        end = _position(max((mark[0] for line in lines for mark in line["marks"]), default=99))
+        ax.set_xscale("function", functions=(lambda x: np.where(np.asarray(x) < 100, _position(x), end), _percentile))
         x_axis.set_major_locator(_PercentileLocator())
         x_axis.set_major_formatter(lambda value, _: f"{value:.12g}")
     elif chart["x"]["unit"] == "date":

@@ -199,6 +199,11 @@ class PlotTest(FigureTest):
         axes = stored("quick").percentiles()
         self.assertEqual(len({(ax.get_xlim(), ax.get_ylim()) for ax in axes}), 1)
 
+        width = axes[0].bbox.width
+        before = axes[0].transData.transform((99, 1))[0]
+        axes[0].set_xlim(right=100)
+        self.assertAlmostEqual(axes[0].transData.transform((99, 1))[0], before, delta=0.05 * width)
+
         axes[0].set_xlim(right=99.9)
         axes[0].figure.draw_without_rendering()
         self.assertEqual(list(axes[0].get_xticks()), [50, 90, 99, 99.9])
