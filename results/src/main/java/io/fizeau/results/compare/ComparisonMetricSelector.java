@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 /** Selects the metrics to compare for each pairing, and records those that cannot be compared. Not thread-safe. */
 final class ComparisonMetricSelector {
+    private static final int MAX_LISTED_METRICS = 16;
     private static final List<String> CPU_METRIC_IDS =
             List.of(Metrics.CLIENT_CPU.id(), Metrics.SERVER_CPU.id(), Metrics.PROCESS_CPU.id());
     private static final List<String> ALLOCATION_METRIC_IDS =
@@ -75,10 +76,16 @@ final class ComparisonMetricSelector {
         return selected;
     }
 
-    /** A selection replaces the default metrics, except what JMH itself reports for a jar, unanswered requests, and percentiles below a selected one. */
+    /**
+     * A selection replaces the default metrics, except what JMH itself reports for a jar, unanswered requests, and
+     * percentiles below a selected one. Outside a gate, a row without any selected metric keeps its defaults.
+     */
     private Set<String> metricIds(final RowPairing pairing) {
         final Set<String> ids = new LinkedHashSet<>();
-        if (options.selectedMetrics().isEmpty() || isJar(pairing)) {
+        final boolean hasSelected = options.selectedMetrics().stream()
+                .anyMatch(id -> options.failOnRegression()
+                        || pairing.rows().anyMatch(side -> find(side, id).isPresent()));
+        if (!hasSelected || isJar(pairing)) {
             ids.addAll(defaultMetricIds(pairing));
         }
         ids.addAll(options.selectedMetrics());
@@ -208,14 +215,22 @@ final class ComparisonMetricSelector {
                     && counters.stream()
                             .flatMap(ComparisonMetricSelector::spellings)
                             .noneMatch(id::equals)) {
-                allErrors.add("metric " + id + ": no compared row has it; known metrics: "
-                        + runs().flatMap(run -> RowMetrics.of(run.row()).stream())
-                                .flatMap(metric -> spellings(metric.metric()))
-                                .distinct()
-                                .collect(Collectors.joining(", ")));
+                allErrors.add("metric " + id + ": no compared row has it; known metrics: " + knownMetrics());
             }
         }
         return allErrors;
+    }
+
+    private String knownMetrics() {
+        final List<String> names = runs().flatMap(run -> RowMetrics.of(run.row()).stream())
+                .flatMap(metric -> spellings(metric.metric()))
+                .distinct()
+                .sorted(Comparator.comparing(name -> name.contains(":"))) // the general metrics first
+                .toList();
+        return names.size() <= MAX_LISTED_METRICS
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, MAX_LISTED_METRICS)) + " and "
+                        + (names.size() - MAX_LISTED_METRICS) + " more, which 'show --format csv' lists";
     }
 
     private Stream<RunRow> runs() {

@@ -47,7 +47,9 @@ final class OutcomeText {
                         + change(metric, isLowerBetter ? interval.low() : interval.high()) + ')';
             }
 
-            case TOO_FEW_ROUNDS -> "no verdict (needs " + Verdict.MIN_ROUNDS + " rounds)";
+            case TOO_FEW_ROUNDS ->
+                "no verdict (needs " + Verdict.MIN_ROUNDS + " rounds"
+                        + (interval.pairs() > 0 ? ", has " + interval.pairs() : "") + ')';
             case RUN_CONFOUNDED ->
                 "ratio " + comparison.ratioText()
                         + (comparison.design() == ComparisonDesign.RUNS ? " (a side has one run with a value)" : "");

@@ -161,7 +161,9 @@ final class ScenarioGrouper {
             params.put(SuiteDescriptor.TRANSPORT, row.key().transport().substring(variantTransport.length()));
         }
         if (jmhBaseline.isPresent()) {
-            params.put(JmhResult.MODE, row.mode()); // a single shot is not comparable with an average time
+            // A single shot is not comparable with an average time, nor a batch with one invocation.
+            params.put(JmhResult.MODE, row.mode());
+            params.put(JmhResult.BATCH_SIZE, row.batchSize());
         }
         params.values().removeIf(String::isEmpty);
         return new RowKey(JmhBaseline.sharedName(row.key(), comparedParameter(suite)), params);

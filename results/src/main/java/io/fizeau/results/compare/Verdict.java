@@ -27,7 +27,7 @@ public enum Verdict {
     /** There are fewer than {@link #MIN_ROUNDS} rounds. */
     TOO_FEW_ROUNDS("too few rounds", "a verdict needs " + Verdict.MIN_ROUNDS + " rounds"),
     /** The run has not reached a scheduled test of this comparison. */
-    PENDING("no verdict", "the run has not reached a scheduled test"),
+    PENDING("not tested yet", "the run has not reached a scheduled test"),
     /** Schedule lag or time slices can raise the percentile of the slower side, or it is censored on both. */
     UNCERTAIN(
             "possible bias",

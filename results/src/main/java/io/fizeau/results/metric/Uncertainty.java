@@ -13,7 +13,7 @@ public enum Uncertainty {
     /** See {@link StallRule}. */
     HOST_STALLS("host stalls can explain it"),
     /** The load generator's own delay is a significant part of the value. */
-    SCHEDULE_LAG("the load generator was late (use more CPUs, or lower --rates)"),
+    SCHEDULE_LAG("the load generator was late (use more CPUs, or a lower rate)"),
     /** The percentile is beyond {@link Percentile#MAX_SLICED_PERCENT}. */
     TIME_SLICES("time slices can raise it (use --no-slices)");
 

@@ -99,7 +99,7 @@ public final class JmhReader {
                 case "jdkVersion" -> jdkVersion = readText(json);
                 case "vmName" -> vmName = readText(json);
                 case "jvmArgs" -> readJvmOptions(json, jvmArgs);
-                case "warmupIterations", "measurementIterations" ->
+                case "warmupIterations", "measurementIterations", JmhResult.BATCH_SIZE ->
                     iterationSettings.put(field, Long.toString(readLong(json, 0)));
                 case "warmupTime", "measurementTime" -> iterationSettings.put(field, readText(json));
                 case "threads" -> threads = (int) readLong(json, 1);

@@ -41,6 +41,9 @@ public record JmhResult(
     /** The row parameter with the mode, where rows differ in it. */
     public static final String MODE = "jmh.mode";
 
+    /** The iteration setting with the number of invocations that one operation of the score comprises. */
+    public static final String BATCH_SIZE = "measurementBatchSize";
+
     static final String JDK = "jmh.jdk";
     static final String VM = "jmh.vm";
     static final String JVM_ARGS = "jmh.jvmArgs";

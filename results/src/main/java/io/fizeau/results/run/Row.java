@@ -53,6 +53,11 @@ public record Row(RowKey key, List<ForkResult> forks, Optional<SuiteDescriptor> 
         return mode.isEmpty() ? key.param(JarRows.MODE) : mode;
     }
 
+    /** Returns JMH's batch size of the measurement, or an empty string if it is unknown. */
+    public String batchSize() {
+        return firstResultProperty(r -> r.iterationSettings().getOrDefault(JmhResult.BATCH_SIZE, ""));
+    }
+
     /** Returns the unit of the primary result, or an empty string if every fork failed. */
     public String unit() {
         return firstResultProperty(r -> r.primary().unit());

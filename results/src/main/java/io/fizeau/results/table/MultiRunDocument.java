@@ -91,9 +91,12 @@ final class MultiRunDocument {
             notes.add(layout.hasRanges() ? "A column has the range over its runs." : "");
             notes.add(
                     hasRatios
-                            ? ("In parentheses: the ratio to " + runs.get(0).name() + ". " + SINGLE_RUN_NOTE + ' '
-                                            + marks)
-                                    .strip()
+                            ? Document.joinNonEmpty(
+                                    " ",
+                                    "In parentheses: the ratio to "
+                                            + runs.get(0).name() + '.',
+                                    SINGLE_RUN_NOTE,
+                                    marks)
                             : marks);
         } else {
             tables.addAll(

@@ -150,13 +150,7 @@ public final class MultiRunTable implements CommandOutput {
         final List<Fields> records = new ArrayList<>();
         records.add(cell.paired()
                 .map(comparison -> record(position, comparison))
-                .orElseGet(() -> {
-                    final boolean isValid = cell.validity().isValid();
-                    return record(position, position.line().key(), cell.value())
-                            .with("verdict", !isValid ? Verdict.INVALID.name() : cell.isBaseline() ? "BASELINE" : "")
-                            .with("outcome", !isValid ? Verdict.INVALID.label() : cell.isBaseline() ? "baseline" : "")
-                            .with("notes", cell.validity().reasons());
-                }));
+                .orElseGet(() -> unpairedRecord(position, cell, cell.value())));
         cell.member().filter(member -> !cell.baseline().isEmpty()).stream()
                 .flatMap(member -> cell.run().evaluation().comparisons(member).stream())
                 .filter(comparison -> !isLead(position, comparison.metric()))
@@ -177,16 +171,21 @@ public final class MultiRunTable implements CommandOutput {
     /** Returns the baseline's own records for the selected metrics that do not lead. */
     private static List<Fields> baselineRecords(final Position position, final Cell cell, final ScenarioMember member) {
         final RunEvaluation evaluation = cell.run().evaluation();
-        final boolean isValid = cell.validity().isValid();
         return evaluation.checks().selectedMetrics().stream()
                 .flatMap(id -> RowMetrics.find(member.row(), id).stream())
                 .map(RowMetric::metric)
                 .filter(metric -> !isLead(position, metric)
                         && evaluation.comparison(member, metric).isEmpty())
-                .map(metric -> record(position, position.line().key(), evaluation.value(member, metric))
-                        .with("verdict", isValid ? "BASELINE" : Verdict.INVALID.name())
-                        .with("outcome", isValid ? "baseline" : Verdict.INVALID.label()))
+                .map(metric -> unpairedRecord(position, cell, evaluation.value(member, metric)))
                 .toList();
+    }
+
+    private static Fields unpairedRecord(final Position position, final Cell cell, final MetricValue value) {
+        final boolean isValid = cell.validity().isValid();
+        return record(position, position.line().key(), value)
+                .with("verdict", !isValid ? Verdict.INVALID.name() : cell.isBaseline() ? "BASELINE" : "")
+                .with("outcome", !isValid ? Verdict.INVALID.label() : cell.isBaseline() ? "baseline" : "")
+                .with("notes", cell.validity().reasons());
     }
 
     private Fields betweenFields(final RunComparison sides) {

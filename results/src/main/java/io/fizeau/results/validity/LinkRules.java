@@ -48,7 +48,7 @@ final class LinkRules {
                         .isEmpty()) {
             findings.add(Finding.warning(
                     FindingKind.LINK_FAULT,
-                    "a socket receive buffer overflowed in {affected} of {forks:fork}, which adds to the link's loss: raise the transport's receiveBuffer, or lower the rate",
+                    "a socket receive buffer overflowed in {affected} of {forks:fork}, which adds to the link's loss: lower the rate, or enlarge the buffer (receiveBuffer, in built-in transports)",
                     overrunCount,
                     emulatedForks.size()));
         }

@@ -14,6 +14,7 @@ import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.run.RunChecks;
@@ -299,6 +300,25 @@ class EverySuiteTest {
         assertThat(execute("show", folder, "--fail-on-regression").status()).isEqualTo(ExitStatus.FAILED);
     }
 
+    @Test
+    void shouldKeepTheVerdictsOfASuiteThatLacksTheSelectedMetric() {
+        SuiteDescriptor stream = StoredSuites.ONE_WAY;
+        SuiteRunBuilder run = run("run", stream);
+        run.variant("old");
+        run.variant("new");
+        run.row(StoredSuites.ROUND_TRIP, Map.of("variant", "old"), 1)
+                .row(StoredSuites.ROUND_TRIP, Map.of("variant", "new"), 1)
+                .row(stream, Map.of("variant", "old"), 1)
+                .row(
+                        stream,
+                        Map.of("variant", "new"),
+                        tenTimesWorse(stream.primaryMetrics().get(0)));
+        RunChecks checks = new RunChecks(List.of("p50"), 0, false, false);
+
+        assertThat(RunEvaluation.of(RunReader.read(run.write()), "", checks).comparisons())
+                .anyMatch(comparison -> comparison.verdict() == Verdict.WORSE);
+    }
+
     /** Writes a run in which the candidate's first metric is lower by a factor in every other fork. */
     private Path withSpread(String name, SuiteDescriptor suite, double factor) {
         SuiteRunBuilder run = run(name, suite);
@@ -363,7 +383,10 @@ class EverySuiteTest {
                     assertThat(excludesOne).as(comparison.outcomeText()).isTrue();
                 } else if (comparison.outcomeText().matches("unclear \\(.* to .*")) {
                     assertThat(comparison.outcomeText())
-                            .matches(".* (slower|worse|higher) to .* (faster|better|lower)\\)");
+                            .matches(
+                                    comparison.metric().kind() == MetricKind.COST
+                                            ? ".* higher to .* lower\\)"
+                                            : ".* (slower|worse) to .* (faster|better)\\)");
                 }
             }
         }

@@ -60,17 +60,19 @@ class JmhRowsTest {
     }
 
     @Test
-    void shouldKeepPackagesAndModesApart() throws IOException {
+    void shouldKeepPackagesModesAndBatchSizesApart() throws IOException {
         StringJoiner results = new StringJoiner(",", "[", "]");
         for (String row : new String[] {
-            "a.Bench.read avgt 1",
-            "a.Bench.write avgt 2",
-            "b.Bench.read avgt 1",
-            "b.Bench.write avgt 3",
-            "b.Bench.cold ss 500"
+            "a.Bench.read avgt 1 1",
+            "a.Bench.write avgt 2 1",
+            "b.Bench.read avgt 1 1",
+            "b.Bench.write avgt 3 1",
+            "b.Bench.cold ss 500 1",
+            "b.Bench.batched avgt 900 1000"
         }) {
             results.add("""
-                    {"benchmark": "%s", "mode": "%s", "primaryMetric": {"score": %s, "scoreUnit": "ns/op", "rawData": [[%3$s]]}}
+                    {"benchmark": "%s", "mode": "%s", "primaryMetric": {"score": %s, "scoreUnit": "ns/op", "rawData": [[%3$s]]},
+                     "measurementBatchSize": %4$s}
                     """.formatted((Object[]) row.split(" ", -1)));
         }
         Files.writeString(file, results.toString());

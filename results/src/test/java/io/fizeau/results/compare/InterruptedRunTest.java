@@ -20,9 +20,9 @@ class InterruptedRunTest {
 
     @ParameterizedTest
     @CsvSource({
-        "false, 5, 2.0x slower (no verdict)",
-        "true, 1, 2.0x slower (no verdict)",
-        "true, 3, 2.0x slower (no verdict)",
+        "false, 5, 2.0x slower (not tested yet)",
+        "true, 1, 2.0x slower (not tested yet)",
+        "true, 3, 2.0x slower (not tested yet)",
         "true, 5, 2.0x slower (slower after 4 rounds)",
         "true, 8, 2.0x slower (slower after 6 rounds)"
     })

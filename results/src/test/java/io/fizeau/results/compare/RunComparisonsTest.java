@@ -101,7 +101,7 @@ class RunComparisonsTest {
         final MetricComparison p50 = findComparison(compare(runs, DEFAULT_OPTIONS), "p50");
 
         assertThat(p50.ratio().ratio()).isCloseTo(1.2, within(0.06));
-        assertThat(p50.outcomeText()).endsWith("(no verdict)");
+        assertThat(p50.outcomeText()).endsWith("(not tested yet)");
     }
 
     @Test

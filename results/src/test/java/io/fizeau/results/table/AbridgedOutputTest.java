@@ -33,7 +33,7 @@ class AbridgedOutputTest {
 
     @Test
     void shouldReportRoundsNeededForVerdict() {
-        assertThat(abridgedText(rounds(2))).contains("no verdict (needs 4 rounds)");
+        assertThat(abridgedText(rounds(2))).contains("no verdict (needs 4 rounds, has 2)");
     }
 
     @Test
