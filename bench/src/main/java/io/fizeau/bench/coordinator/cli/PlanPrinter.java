@@ -68,6 +68,7 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.slo.SloLimit;
+import java.io.File;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -357,7 +358,11 @@ final class PlanPrinter implements RunListener {
                 serverOptions.client(variant.transport()),
                 DeclaredServerOptions.describe(serverOptions.of(variant.transport())),
                 prepared.build(),
-                variant.plugins().isEmpty() ? "" : "plug-in " + String.join(" and ", variant.plugins()),
+                variant.plugins().isEmpty()
+                        ? ""
+                        : variant.plugins().stream() // on another host, each is a class path
+                                .map(classPath -> classPath.split(File.pathSeparator, 2)[0])
+                                .collect(Collectors.joining(" and ", "plug-in ", "")),
                 variant.java(),
                 String.join(" ", variant.quotedJvmArgs()));
     }
@@ -407,7 +412,7 @@ final class PlanPrinter implements RunListener {
         rowsByHeading.forEach((heading, members) -> {
             println(heading);
             for (final PlannedRow row : members) {
-                println("  " + Suites.of(row.benchmark()).map(Suite::label).orElse("(no suite)") + "  " + row);
+                println("  " + row);
             }
         });
     }

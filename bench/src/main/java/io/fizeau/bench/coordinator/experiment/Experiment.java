@@ -149,6 +149,11 @@ public final class Experiment {
         return jmh;
     }
 
+    /** Returns the JMH options that select the arrival process of {@code --arrivals}. */
+    public List<String> arrivalsAsJmh() {
+        return List.of("-p", Params.ARRIVALS + '=' + get(ExperimentKeys.ARRIVALS));
+    }
+
     /** Returns a copy with other options for JMH. */
     public Experiment withJmh(final List<String> words) {
         if (jar.isEmpty()) {

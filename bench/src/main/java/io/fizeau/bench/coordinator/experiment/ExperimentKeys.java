@@ -525,7 +525,7 @@ public final class ExperimentKeys {
             OptionGroup.SCHEDULE,
             ValueType.percentage(1, 50).withDefault(0.05),
             "PERCENT",
-            "the relative width of the search interval at which the search stops");
+            "continue the search until the maximum rate is known to within this percentage");
     public static final ExperimentKey<Integer> SWEEP_ROUNDS = register(
             "rounds",
             FOR_SWEEP,
@@ -548,7 +548,7 @@ public final class ExperimentKeys {
                     .withUnitSeconds()
                     .withDefault(TAIL_DURATION),
             "TIME",
-            "the measured time that confirms the result, if --slo limits p90 or beyond");
+            "the measured time of each row at its maximum rate, if --slo limits p90 or beyond");
 
     private ExperimentKeys() {}
 

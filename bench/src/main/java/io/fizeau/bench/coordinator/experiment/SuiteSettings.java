@@ -84,7 +84,7 @@ public record SuiteSettings(
     SuiteSettings withoutOverridden(final Experiment commandLine) {
         final List<String> overriding = new ArrayList<>(commandLine.jmh());
         if (commandLine.has(ARRIVALS)) {
-            overriding.addAll(List.of("-p", Params.ARRIVALS + '=' + commandLine.get(ARRIVALS)));
+            overriding.addAll(commandLine.arrivalsAsJmh());
         }
         final List<String> newJmh = new ArrayList<>(JmhArguments.withoutOverridden(jmh, overriding));
         // A suite's warm-up replaces an inherited -wi, but not that of the command line.

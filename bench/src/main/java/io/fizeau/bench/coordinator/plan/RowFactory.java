@@ -55,8 +55,14 @@ import java.util.stream.Stream;
  * @param registry the variant's transports and layers.
  * @param skipped the map to which the factory adds a transport's spec and the reason whenever it skips rows of that
  *     transport.
+ * @param benchmarks all benchmarks of the run.
  */
-record RowFactory(SuiteRequest request, PlannedVariant variant, Transports registry, Map<String, String> skipped) {
+record RowFactory(
+        SuiteRequest request,
+        PlannedVariant variant,
+        Transports registry,
+        Map<String, String> skipped,
+        List<SelectedBenchmark> benchmarks) {
 
     /** Returns the key with which the user selected a benchmark's transports; empty if they are defaults. */
     Optional<String> transportKey(final SelectedBenchmark benchmark) {
@@ -468,8 +474,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
             params.keySet().removeAll(List.of(Params.ARRIVALS, Params.SEED));
         }
         final boolean isRequest = WorkloadLabel.isRequest(params);
-        final StringBuilder label =
-                new StringBuilder(isRequest ? benchmark.suite().label() : benchmark.methodName());
+        final StringBuilder label = new StringBuilder(label(benchmark));
         final Map<String, String> shown = new LinkedHashMap<>(params);
         shown.keySet().removeIf(name -> isRequest && name.equals(CommonOptions.SENDS.name()));
         shown.forEach((name, value) -> label.append(
@@ -491,6 +496,18 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
                 registry.transports().get(TransportParameter.parse(spec).name())));
     }
 
+    /** Names a benchmark by its suite, and by its method only if that is needed to tell it from another. */
+    private String label(final SelectedBenchmark benchmark) {
+        if (Suites.of(benchmark.benchmark()).isEmpty()) {
+            return benchmark.methodName();
+        }
+        final String suite = benchmark.suite().label();
+        final boolean isAmbiguous = benchmarks.stream()
+                .anyMatch(other -> other.suite().label().equals(suite)
+                        && !other.benchmark().equals(benchmark.benchmark()));
+        return isAmbiguous ? suite + " (" + benchmark.methodName() + ')' : suite;
+    }
+
     /**
      * Returns the text that a parameter adds to the scenario label, or an empty string if the value need not be shown.
      */
@@ -499,7 +516,7 @@ record RowFactory(SuiteRequest request, PlannedVariant variant, Transports regis
             final boolean isDefault = List.of(TrialImpairment.HOST_DEFAULT, Impairment.NONE.text())
                             .contains(value)
                     || value.equals(LinkParameter.TCP_DEFAULTS.get(Params.RTO_MIN));
-            return isDefault ? "" : ' ' + value;
+            return isDefault ? "" : ' ' + (name.equals(Params.IMPAIR) ? "" : name + '=') + value;
         }
         final List<String> defaults = benchmark.defaults(name);
         return switch (name) {

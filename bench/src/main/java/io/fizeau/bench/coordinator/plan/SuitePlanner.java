@@ -217,7 +217,8 @@ public final class SuitePlanner implements RowCatalog {
         validation.benchmarks().forEach(workloadValidation::checkOptions);
         final Set<PlannedRow> rows = new LinkedHashSet<>();
         for (final PlannedVariant variant : request.variants()) {
-            final RowFactory factory = new RowFactory(request, variant, registries.apply(variant), skipped);
+            final RowFactory factory =
+                    new RowFactory(request, variant, registries.apply(variant), skipped, validation.benchmarks());
             validation.benchmarks().stream()
                     .filter(benchmark -> !benchmark.has(Params.TRANSPORT))
                     .forEach(benchmark -> rows.addAll(factory.rows(benchmark)));

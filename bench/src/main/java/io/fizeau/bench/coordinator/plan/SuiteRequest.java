@@ -124,7 +124,7 @@ record SuiteRequest(
                     JmhArguments.params(arguments).containsKey(Params.ARRIVALS), "cannot be combined with -p arrivals");
             ExperimentException.check(
                     ARRIVALS.name(), () -> Arrivals.parse(experiment.get(ARRIVALS), Arrivals.MAX_RATE_PER_SECOND, 0));
-            arguments.addAll(List.of("-p", Params.ARRIVALS + '=' + experiment.get(ARRIVALS)));
+            arguments.addAll(experiment.arrivalsAsJmh());
         }
         return arguments;
     }

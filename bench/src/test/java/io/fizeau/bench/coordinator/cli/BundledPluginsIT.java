@@ -127,7 +127,7 @@ class BundledPluginsIT {
                 .collect(Collectors.joining("\n"));
 
         assertThat(names)
-                .allSatisfy(name -> assertThat(plan.lines().filter(line -> line.startsWith("  roundtrip  " + name)))
+                .allSatisfy(name -> assertThat(plan.lines().filter(line -> line.startsWith("  " + name)))
                         .isNotEmpty()
                         .allMatch(line -> line.contains("cubic")));
     }

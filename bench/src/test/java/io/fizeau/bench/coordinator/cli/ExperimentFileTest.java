@@ -158,8 +158,8 @@ class ExperimentFileTest {
                         "2 rows, 3 rounds (throughput: 2), 5 forks",
                         "Each fork of roundtrip: 4 x 500 ms warm-up plus up to 20 s adaptive, 1 x 7 s",
                         "Each fork of throughput: 4 x 1000 ms warm-up plus up to 40 s adaptive, 1 x 8 s",
-                        "roundtrip  tcp-nio closed 32 B\n",
-                        "throughput  uds oneWay 64 B sends=batched\n");
+                        "tcp-nio roundtrip 32 B\n",
+                        "uds throughput 64 B sends=batched\n");
         assertThat(DryRun.of(
                                 home,
                                 "run",
@@ -176,7 +176,7 @@ class ExperimentFileTest {
                 .contains(
                         "2 rows, 9 rounds, 18 forks",
                         "Each fork of throughput: 1 x 1 s warm-up, 1 x 6 s",
-                        "throughput  aeron-ipc oneWay 99 B sends=batched\n");
+                        "aeron-ipc throughput 99 B sends=batched\n");
         assertThat(DryRun.of(home, "run", file, "--suites=roundtrip").plan()).contains("1 row, 3 rounds");
         assertThat(DryRun.of(home, "run", file, "--", "-wi", "3").plan())
                 .contains("Each fork of throughput: 3 x 4000 ms");

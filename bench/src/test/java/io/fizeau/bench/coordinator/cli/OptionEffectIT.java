@@ -263,8 +263,7 @@ public class OptionEffectIT {
 
     private static void assertEffect(String key, String plan, String planWithout) {
         assertThat(plan).as(key + " has no effect").isNotEqualTo(planWithout);
-        List<String> rows =
-                plan.lines().filter(line -> line.matches("  \\S+  \\S.*")).toList();
+        List<String> rows = plan.lines().filter(line -> line.matches("  \\S.*")).toList();
         if (IN_EVERY_ROW.containsKey(key)) {
             assertThat(rows).as(key).isNotEmpty().allMatch(row -> row.contains(IN_EVERY_ROW.get(key)));
         }

@@ -22,11 +22,11 @@ class PluginPlanTest {
         assertThat(plan(option, "--link=udp-proxy"))
                 .contains("Preset overview: 6 rows", "tcp-nio: recovery needs a link emulator")
                 .containsSubsequence(
-                        "roundtrip  tcp-nio",
-                        "roundtrip  plugged",
-                        "throughput  tcp-nio",
-                        "throughput  plugged",
-                        "recovery  plugged");
+                        "tcp-nio roundtrip",
+                        "plugged roundtrip",
+                        "tcp-nio throughput",
+                        "plugged throughput",
+                        "plugged recovery");
     }
 
     @ParameterizedTest

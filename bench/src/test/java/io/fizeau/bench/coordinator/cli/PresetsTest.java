@@ -51,18 +51,18 @@ class PresetsTest {
         assertThat(plan.rows())
                 .map(row -> row + ": " + row.rounds() + " x " + plan.jmh(row).measurementTime())
                 .containsExactly(
-                        "tcp-nio closed 32 B: 4 x 600 ms",
-                        "tcp-nio oneWay 32 B sends=batched: 4 x 600 ms",
-                        "tcp-nio recover 256 B 1k/s pattern=gap cubic delay=10ms: 4 x 600 ms",
-                        "tcp-nio recover 256 B 1k/s pattern=tail cubic delay=10ms: 4 x 600 ms",
-                        "tcp-blocking closed 32 B: 4 x 600 ms",
-                        "tcp-blocking oneWay 32 B sends=batched: 4 x 600 ms",
-                        "aeron-udp closed 32 B: 4 x 600 ms",
-                        "aeron-udp oneWay 32 B sends=batched: 4 x 600 ms",
-                        "aeron-udp recover 256 B 1k/s pattern=gap delay=10ms: 4 x 600 ms",
-                        "aeron-udp recover 256 B 1k/s pattern=tail delay=10ms: 4 x 600 ms",
-                        "aeron-ipc closed 32 B: 4 x 600 ms",
-                        "aeron-ipc oneWay 32 B sends=batched: 4 x 600 ms");
+                        "tcp-nio roundtrip 32 B: 4 x 600 ms",
+                        "tcp-nio throughput 32 B sends=batched: 4 x 600 ms",
+                        "tcp-nio recovery 256 B 1k/s pattern=gap congestion=cubic delay=10ms: 4 x 600 ms",
+                        "tcp-nio recovery 256 B 1k/s pattern=tail congestion=cubic delay=10ms: 4 x 600 ms",
+                        "tcp-blocking roundtrip 32 B: 4 x 600 ms",
+                        "tcp-blocking throughput 32 B sends=batched: 4 x 600 ms",
+                        "aeron-udp roundtrip 32 B: 4 x 600 ms",
+                        "aeron-udp throughput 32 B sends=batched: 4 x 600 ms",
+                        "aeron-udp recovery 256 B 1k/s pattern=gap delay=10ms: 4 x 600 ms",
+                        "aeron-udp recovery 256 B 1k/s pattern=tail delay=10ms: 4 x 600 ms",
+                        "aeron-ipc roundtrip 32 B: 4 x 600 ms",
+                        "aeron-ipc throughput 32 B sends=batched: 4 x 600 ms");
     }
 
     @ParameterizedTest
@@ -157,7 +157,10 @@ class PresetsTest {
                 """);
 
         assertThat(DryRun.of(home, "run", "--preset=" + file).plan())
-                .contains("Preset custom: 1 row, 7 rounds", "1 x 2 s measurement", "tcp-nio oneWay 32 B sends=batched");
+                .contains(
+                        "Preset custom: 1 row, 7 rounds",
+                        "1 x 2 s measurement",
+                        "tcp-nio throughput 32 B sends=batched");
     }
 
     @ParameterizedTest

@@ -63,10 +63,10 @@ class WorkloadOptionsTest {
                         .lines()
                         .filter(line -> line.startsWith("  ")))
                 .containsExactly(
-                        "  roundtrip  tcp-nio closed 64 B",
-                        "  roundtrip  tcp-nio closed 200 B requests, 4 KiB responses",
-                        "  openloop  tcp-nio offered 64 B 10k/s",
-                        "  openloop  tcp-nio offered 200 B requests, 4 KiB responses 10k/s");
+                        "  tcp-nio roundtrip 64 B",
+                        "  tcp-nio roundtrip 200 B requests, 4 KiB responses",
+                        "  tcp-nio openloop 64 B 10k/s",
+                        "  tcp-nio openloop 200 B requests, 4 KiB responses 10k/s");
     }
 
     @Test

@@ -87,11 +87,11 @@ class SuitePlannerTest {
         assertThat(plan.rows())
                 .map(PlannedRow::toString)
                 .containsExactly(
-                        "near closed 32 B",
-                        "slow closed 32 B",
-                        "fast offered 32 B 10k/s",
-                        "fast oneWay 32 B sends=each",
-                        "fast oneWay 32 B sends=batched");
+                        "near roundtrip 32 B",
+                        "slow roundtrip 32 B",
+                        "fast openloop 32 B 10k/s",
+                        "fast throughput 32 B sends=each",
+                        "fast throughput 32 B sends=batched");
         assertThat(plan.skipped()).containsOnlyKeys("far", "bytes").containsEntry("far", "no wire");
         assertThat(plan.skipped().get("bytes")).contains("message boundaries");
         assertThat(plan.schedule().forkCount()).isEqualTo(5 * 6);
@@ -123,7 +123,7 @@ class SuitePlannerTest {
     void shouldUseSelectedRates() {
         assertThat(plan("openloop", settings("fast", "", "5k,20k", "")).rows())
                 .extracting(row -> row.params().get("rate"), PlannedRow::scenarioLabel)
-                .containsExactly(tuple("5k", "offered 32 B 5k/s"), tuple("20k", "offered 32 B 20k/s"));
+                .containsExactly(tuple("5k", "openloop 32 B 5k/s"), tuple("20k", "openloop 32 B 20k/s"));
     }
 
     @Test

@@ -39,12 +39,12 @@ class SuiteRowsTest {
         assertThat(plan.rows())
                 .map(PlannedRow::toString)
                 .containsExactly(
-                        "tcp-nio closed 32 B reno 5ms",
-                        "tcp-nio closed 32 B bbr 5ms",
-                        "tcp-nio closed 32 B loss=2% reno 5ms",
-                        "tcp-nio closed 32 B loss=2% bbr 5ms",
-                        "aeron-udp closed 32 B",
-                        "aeron-udp closed 32 B loss=2%");
+                        "tcp-nio roundtrip 32 B congestion=reno rtoMin=5ms",
+                        "tcp-nio roundtrip 32 B congestion=bbr rtoMin=5ms",
+                        "tcp-nio roundtrip 32 B loss=2% congestion=reno rtoMin=5ms",
+                        "tcp-nio roundtrip 32 B loss=2% congestion=bbr rtoMin=5ms",
+                        "aeron-udp roundtrip 32 B",
+                        "aeron-udp roundtrip 32 B loss=2%");
     }
 
     static Stream<String> suitesOverALink() {
@@ -93,7 +93,7 @@ class SuiteRowsTest {
         assertThat(plan.rows())
                 .filteredOn(row -> TransportRows.transport(row).equals("udp"))
                 .singleElement()
-                .satisfies(row -> assertThat(row.scenarioLabel()).startsWith("offered"));
+                .satisfies(row -> assertThat(row.scenarioLabel()).startsWith("openloop"));
         assertThat(plan.skipped().get("udp")).contains("guaranteed delivery");
         assertThat(plan("roundtrip", settings("udp", "32", "", "delay=1ms")).rows())
                 .hasSize(1);

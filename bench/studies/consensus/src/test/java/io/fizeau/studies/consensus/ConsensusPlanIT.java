@@ -35,10 +35,10 @@ class ConsensusPlanIT {
         assertThat(DryRun.of(home, "run", "--suites", "consensus", "--transports", "tcp-nio,arq-selective")
                         .plan())
                 .contains(
-                        "  tcp-nio+raft commit",
-                        "  tcp-nio+multi-paxos commit",
-                        "  arq-selective+raft commit",
-                        "  arq-selective+multi-paxos commit");
+                        "  tcp-nio+raft consensus (commit)",
+                        "  tcp-nio+multi-paxos consensus (commit)",
+                        "  arq-selective+raft consensus (commit)",
+                        "  arq-selective+multi-paxos consensus (commit)");
     }
 
     @Test

@@ -95,7 +95,7 @@ class ScalePlanIT {
 
     @Test
     void shouldSweepTheFanOut() {
-        assertThat(DryRun.of(home, "sweep", "--suites", "fanout").plan()).contains("  fanout  ");
+        assertThat(DryRun.of(home, "sweep", "--suites", "fanout").plan()).containsPattern("(?m)^  \\S+ fanout ");
     }
 
     @Test
