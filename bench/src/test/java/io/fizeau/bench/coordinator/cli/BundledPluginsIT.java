@@ -129,7 +129,7 @@ class BundledPluginsIT {
         assertThat(names)
                 .allSatisfy(name -> assertThat(plan.lines().filter(line -> line.startsWith("  " + name)))
                         .isNotEmpty()
-                        .allMatch(line -> line.contains("cubic")));
+                        .allMatch(line -> line.contains(" roundtrip ") && line.contains("congestion=cubic")));
     }
 
     @Test
