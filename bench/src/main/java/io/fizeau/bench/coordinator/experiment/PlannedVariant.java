@@ -45,6 +45,11 @@ public record PlannedVariant(
         return !name.isEmpty();
     }
 
+    /** Returns whether this located variant runs on another JVM than this process. Only that JVM knows which transports it can run. */
+    public boolean hasOtherJdk() {
+        return !java.isEmpty() && !java.equals(JdkLocator.executable(System.getProperty("java.home")));
+    }
+
     /** Returns the path of one of this variant's keys in an experiment file, such as {@code variants.zgc.jvmArgs}. */
     public String key(final String field) {
         return isNamed() ? "variants." + name + '.' + field : field;

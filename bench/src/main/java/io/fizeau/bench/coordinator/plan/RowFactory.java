@@ -277,7 +277,10 @@ record RowFactory(
         if (transport.groupSupport() == GroupSupport.PRIVATE_NETWORK && !hasPrivateNetwork(transport)) {
             return false;
         }
-        if (!request.isRemote() && !transport.availability().isAvailable()) {
+        // The deployment asks another JVM about the transports that the user has selected.
+        final boolean runsElsewhere = request.isRemote()
+                || (variant.hasOtherJdk() && transportKey(benchmark).isPresent());
+        if (!runsElsewhere && !transport.availability().isAvailable()) {
             return skip(transport, transport.availability().reason());
         }
         if (needsNetwork && !guarantees.has(Guarantee.CROSSES_HOSTS)) {

@@ -21,7 +21,7 @@ final class BuildCompatibility {
     private BuildCompatibility() {}
 
     /**
-     * Checks that the other build can run the transports, and returns the metadata that it reports for each spec.
+     * Checks that the other build or JVM can run the transports, and returns the metadata that it reports for each spec.
      * Starts a JVM.
      */
     static Map<String, Map<String, Object>> checkTransports(final BuildQuery query, final List<String> specs) {
@@ -29,14 +29,13 @@ final class BuildCompatibility {
         arguments.addAll(specs);
         final Map<String, Object> response = query.execute(QUERY_TIMEOUT_S, test -> {}, arguments);
         if (!BuildQueryMain.serialForm().equals(response.get("form"))) {
-            throw ExternalBuild.unusableBuildError(
-                    query.name(), "serialises its latencies in a format that this build cannot read");
+            throw query.failure("serialises its latencies in a format that this build cannot read", null);
         }
         final Map<String, Map<String, Object>> transports = JSON.convertValue(
                 response.get(BuildQueryMain.TRANSPORTS_QUERY),
                 new TypeReference<Map<String, Map<String, Object>>>() {});
         for (final String spec : specs) {
-            checkTransport(query.name(), spec, transports.getOrDefault(spec, Map.of("error", "no response")));
+            checkTransport(query, spec, transports.getOrDefault(spec, Map.of("error", "no response")));
         }
         return transports;
     }
@@ -72,14 +71,13 @@ final class BuildCompatibility {
                 entry.getParams().orElse(Map.of()).keySet());
     }
 
-    private static void checkTransport(final String buildName, final String spec, final Map<String, Object> metadata) {
+    private static void checkTransport(final BuildQuery query, final String spec, final Map<String, Object> metadata) {
         final Object error = metadata.get("error");
         if (error != null) {
-            throw ExternalBuild.unusableBuildError(buildName, "does not have the transport " + spec + ": " + error);
+            throw query.failure("does not have the transport " + spec + ": " + error, null);
         }
         if (!Boolean.TRUE.equals(metadata.get("available"))) {
-            throw ExternalBuild.unusableBuildError(
-                    buildName, "cannot run " + spec + " here: " + metadata.get("reason"));
+            throw query.failure("cannot run " + spec + " here: " + metadata.get("reason"), null);
         }
     }
 

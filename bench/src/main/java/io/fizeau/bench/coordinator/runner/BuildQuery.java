@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.runner;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
-import io.fizeau.bench.coordinator.source.ExternalBuild;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
@@ -18,15 +17,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.util.Utils;
 
 /**
- * A query to another build. It runs that build's {@link BuildQueryMain} in a separate process.
+ * A query to another build or JVM. It runs that build's {@link BuildQueryMain} in a separate process.
  * Used by one thread.
  *
- * @param name the user's name for the build.
+ * @param name the option that selects the build or the JVM, with its value.
+ * @param java the {@code java} executable; empty for that of this process.
  * @param plugins the class paths of its plug-ins.
  */
-record BuildQuery(String name, String classPath, String plugins) {
+record BuildQuery(String name, String java, String classPath, String plugins) {
     private static final long POLL_MS = 100;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -47,23 +49,28 @@ record BuildQuery(String name, String classPath, String plugins) {
                     .redirectError(errorFile.toFile()));
             final String response = readResponse(process, outputFile, timeoutS, onTest);
             if (response.isEmpty()) {
-                throw ExternalBuild.unusableBuildError(
-                        name,
+                throw failure(
                         "is incompatible with this build (the " + arguments.get(0) + " query "
                                 + errorSummary(errorFile)
-                                + "): measure each from its own working tree, and compare several runs of both");
+                                + "): measure each from its own working tree, and compare several runs of both",
+                        null);
             }
             return JSON.readValue(response, new TypeReference<Map<String, Object>>() {});
         } catch (final IOException e) {
-            throw ExternalBuild.unusableBuildError(name, "cannot be queried: " + e.getMessage(), e);
+            throw failure("cannot be queried: " + e.getMessage(), e);
         } catch (final InterruptedException e) {
             throw TransportException.interrupted(e);
         }
     }
 
+    /** Returns the error for a reason that continues a sentence about the build or the JVM. */
+    TransportException failure(final String reason, final @Nullable Throwable cause) {
+        return TransportException.badRequest(name + ' ' + reason, cause);
+    }
+
     private List<String> command(final List<String> arguments) {
         final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(java.isEmpty() ? Utils.getCurrentJvm() : java);
         command.addAll(List.of(BenchmarkJvm.ADD_OPENS, BenchmarkJvm.NATIVE_ACCESS));
         command.addAll(PluginLoader.jvmArguments(plugins));
         command.add("-cp");

@@ -36,7 +36,7 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
     private static final long TCK_TIMEOUT_S = 600;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Returns the deployment of a variant that uses this build. */
+    /** Returns the deployment of a variant that uses this build in this process's JDK. */
     static Deployment ofThisBuild(
             final PlannedVariant variant,
             final List<PlannedRow> rows,
@@ -48,14 +48,13 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
     }
 
     /**
-     * Returns the deployment of a variant that uses another build, or other libraries. Starts a JVM to query it.
+     * Returns the deployment of a variant that uses another build, other libraries or another JDK. Starts a JVM to query it.
      *
      * @throws TransportException if that build cannot measure one of the rows.
      */
     static Deployment ofOtherBuild(final PlannedVariant variant, final List<PlannedRow> rows, final ForkLaunch launch) {
         BuildCompatibility.checkBenchmarks(variant.build(), launch.benchmarks(), rows);
-        return new Deployment(
-                variant, launch, BuildCompatibility.checkTransports(query(variant.build(), launch), specs(rows)));
+        return new Deployment(variant, launch, BuildCompatibility.checkTransports(query(variant, launch), specs(rows)));
     }
 
     /**
@@ -75,10 +74,11 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
             final GracefulShutdown shutdown) {
         final Transports registry = registry(launch);
         final TckCache tckCache = tckCache(build, cacheDirectory);
-        final TckResults tckResults =
-                variant.build().isEmpty() && launch.plugins().equals(PluginLoader.currentPropertyValue())
-                        ? new TckResults(tckCache, progress, shutdown)
-                        : new TckResults(tckCache, progress, shutdown, this::runTck);
+        final TckResults tckResults = variant.build().isEmpty()
+                        && !variant.hasOtherJdk()
+                        && launch.plugins().equals(PluginLoader.currentPropertyValue())
+                ? new TckResults(tckCache, progress, shutdown)
+                : new TckResults(tckCache, progress, shutdown, this::runTck);
         final Function<ConfiguredTransport, TckOutcome> tck = skipTck ? tckResults::cachedResult : tckResults::getOrRun;
         final List<ManifestTransport> entries = new ArrayList<>();
         transportMetadata.forEach((spec, metadata) -> {
@@ -122,12 +122,15 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
 
     private TckOutcome runTck(final String spec, final Consumer<String> onTest) {
         return JSON.convertValue(
-                query(variant.build(), launch).execute(TCK_TIMEOUT_S, onTest, List.of(BuildQueryMain.TCK_QUERY, spec)),
+                query(variant, launch).execute(TCK_TIMEOUT_S, onTest, List.of(BuildQueryMain.TCK_QUERY, spec)),
                 TckOutcome.class);
     }
 
-    private static BuildQuery query(final String build, final ForkLaunch launch) {
-        return new BuildQuery(build, launch.classPath(), launch.plugins());
+    private static BuildQuery query(final PlannedVariant variant, final ForkLaunch launch) {
+        final String name = variant.build().isEmpty()
+                ? "the JVM " + (launch.java().isEmpty() ? "of this build" : launch.java())
+                : "--against " + variant.build();
+        return new BuildQuery(name, launch.java(), launch.classPath(), launch.plugins());
     }
 
     private static Transports registry(final ForkLaunch launch) {

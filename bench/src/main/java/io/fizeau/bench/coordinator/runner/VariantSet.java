@@ -317,7 +317,11 @@ final class VariantSet {
                 () -> rows.forEach(
                         row -> ForkJvm.checkStart(launch.java(row.benchmark()), launch.jvmArgs(row.benchmark()))));
         if (variant.build().isEmpty()) {
-            return Optional.of(Deployment.ofThisBuild(variant, rows, registry(variant), launch));
+            return Optional.of(
+                    variant.hasOtherJdk()
+                            ? ExperimentException.attributeTo(
+                                    variant.key("java"), () -> Deployment.ofOtherBuild(variant, rows, launch))
+                            : Deployment.ofThisBuild(variant, rows, registry(variant), launch));
         }
         if (libraries.containsKey(variant.build())) {
             return Optional.of(ExperimentException.attributeTo(
