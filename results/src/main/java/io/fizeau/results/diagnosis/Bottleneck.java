@@ -44,6 +44,8 @@ public enum Bottleneck {
     HOST_STALLS("host stalls", "stop other processes, or use a quieter machine"),
     /** More runnable threads than CPUs. */
     CPU_SHORTAGE("CPU shortage", "stop other processes, or use more CPUs"),
+    /** The kernel stopped the threads, because their cgroup had used up its CPU quota. */
+    CPU_QUOTA("CPU quota", "raise the quota, or replace it by a cpuset"),
     /** Nothing but the schedule of an open loop. */
     OFFERED_RATE("offered rate", "find the capacity with 'fizeau sweep'"),
     /** Fizeau's load generator or link emulator. */

@@ -52,7 +52,38 @@ final class CommonRules {
     /** Compilers that use less of a CPU do not distort the other counters. */
     private static final double BUSY_JIT = 0.1;
 
+    /** A throttled cgroup stops for a part of the period, so its periods must be this much more frequent than the slow messages. */
+    private static final double THROTTLED_PERIODS_PER_SLOW_FRACTION = 10;
+
+    /** The fraction of a quota's periods from which throttling is the rule. */
+    private static final double MOSTLY_THROTTLED = 0.5;
+
+    /** A quota that stops the threads for less of the time does not limit a rate. */
+    private static final double MIN_THROTTLED_TIME = 0.1;
+
     private CommonRules() {}
+
+    /** A CPU quota stops every thread, which then looks late or preempted. So it replaces the diagnosis of such a wait. */
+    static Diagnosis ofWaitForCpu(final Evidence row, final Diagnosis symptom) {
+        final double minFraction = row.tail().isPresent()
+                ? Math.min(
+                        MOSTLY_THROTTLED,
+                        THROTTLED_PERIODS_PER_SLOW_FRACTION * row.tail().fraction())
+                : MOSTLY_THROTTLED;
+        return row.get(Counter.THROTTLED) >= minFraction ? throttling(row) : symptom;
+    }
+
+    /** Applies to a rate. The kernel counts the throttled time as a wait in the run queue. */
+    static Optional<Diagnosis> quota(final Evidence row) {
+        return Optional.of(throttling(row))
+                .filter(any -> row.get(Counter.THROTTLED) >= MOSTLY_THROTTLED
+                        && Math.max(row.sum(CLIENT_RUN_QUEUE), row.sum(SERVER_RUN_QUEUE)) >= MIN_THROTTLED_TIME);
+    }
+
+    private static Diagnosis throttling(final Evidence row) {
+        return new Diagnosis(
+                Bottleneck.CPU_QUOTA, "the cgroup is throttled in " + row.text(Counter.THROTTLED) + " of its periods");
+    }
 
     static Optional<Diagnosis> emulator(final Evidence row) {
         return Diagnosis.when(
@@ -63,9 +94,11 @@ final class CommonRules {
 
     static Optional<Diagnosis> generator(final Evidence row) {
         return Diagnosis.when(
-                row.get(SCHEDULE_LAG) >= DOMINANT_LATENCY_FRACTION * row.get(MEDIAN_LATENCY),
-                Bottleneck.HARNESS,
-                "the load generator is " + row.text(SCHEDULE_LAG) + " late, of a p50 of " + row.text(MEDIAN_LATENCY));
+                        row.get(SCHEDULE_LAG) >= DOMINANT_LATENCY_FRACTION * row.get(MEDIAN_LATENCY),
+                        Bottleneck.HARNESS,
+                        "the load generator is " + row.text(SCHEDULE_LAG) + " late, of a p50 of "
+                                + row.text(MEDIAN_LATENCY))
+                .map(found -> ofWaitForCpu(row, found));
     }
 
     static Optional<Diagnosis> cpuShortage(final Evidence row) {
@@ -79,10 +112,11 @@ final class CommonRules {
                     "the JIT compilers still competed for the CPUs");
         }
         return Diagnosis.when(
-                row.get(wait) >= LONG_RUN_QUEUE,
-                Bottleneck.CPU_SHORTAGE,
-                (isServer ? "the server" : "the client") + " waits in the run queue for " + row.text(wait)
-                        + " of the time");
+                        row.get(wait) >= LONG_RUN_QUEUE,
+                        Bottleneck.CPU_SHORTAGE,
+                        (isServer ? "the server" : "the client") + " waits in the run queue for " + row.text(wait)
+                                + " of the time")
+                .map(found -> ofWaitForCpu(row, found));
     }
 
     /** Names a side whose thread is the limit, or the kernel if that takes most of a saturated thread. */
@@ -107,6 +141,16 @@ final class CommonRules {
                         + NumberFormats.duration(
                                 row.get(isServer ? SERVER_BUSY : CLIENT_BUSY) * row.get(MESSAGE_INTERVAL))
                         + " per message");
+    }
+
+    /** Returns whether a side is busy for most of the time in which an open loop has a message in flight. */
+    static boolean isSaturatedInFlight(final Evidence row, final boolean isServer) {
+        return row.get(isServer ? SERVER_BUSY : CLIENT_BUSY) >= SATURATED * row.inFlightFraction();
+    }
+
+    static String inFlightText(final Evidence row) {
+        return busyText(row) + "; messages are in flight for " + Math.round(100 * row.inFlightFraction())
+                + "% of the time";
     }
 
     static String busyText(final Evidence row) {

@@ -2,6 +2,7 @@ package io.fizeau.results.diagnosis;
 
 import io.fizeau.results.metric.CoreToCoreSample;
 import io.fizeau.results.metric.LinkLoad;
+import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -11,6 +12,8 @@ import io.fizeau.results.suite.Metrics;
 public enum Counter {
     /** The measured time divided by the messages. */
     MESSAGE_INTERVAL("messages:interval", "ns"),
+    /** The time in which an open loop had at least one message in flight. */
+    IN_FLIGHT_TIME("client:inFlight.norm", "ns/op"),
     /** The time to write and check a message of a stream without any transport. */
     HARNESS_TIME("harness:time.norm", "ns/op"),
     /** The fraction of p50, or of the time per message, that cache line transfers take. It is derived from the {@link CoreToCoreSample}s. */
@@ -31,16 +34,18 @@ public enum Counter {
     SERVER_CPUS("server:cpus", "CPUs"),
     /** The CPU time of the managed process. */
     PROCESS_CPU(Metrics.PROCESS_CPU),
-    /** The time in which the sending thread ran, except for its waiting; or the busy time of its library's threads, if that is more. */
+    /** The time in which the sending thread ran, except for its waiting; or the busy time of its transport's blocking threads, if that is more. */
     CLIENT_BUSY(Metrics.fraction("client:busy")),
-    /** The sum of those two; absent unless the library has threads. */
+    /** The sum of those two; absent without such threads. */
     CLIENT_THREADS_BUSY(Metrics.fraction("client:threadsBusy")),
-    /** The time of the handler's thread outside empty polls, or its CPU time if it blocks. A library's threads count likewise. */
+    /** The time of the handler's thread outside empty polls, or its CPU time if it blocks. Other blocking threads count likewise. */
     SERVER_BUSY(Metrics.fraction("server:busy")),
     /** The time in which the sending thread was runnable without a CPU, unless it had yielded to its library's threads. */
     CLIENT_RUN_QUEUE(Metrics.fraction("client:runQueue")),
     /** The same for the handler's thread. */
     SERVER_RUN_QUEUE(Metrics.fraction("server:runQueue")),
+    /** See {@link StallMetrics#THROTTLED}. */
+    THROTTLED(Metrics.fraction(StallMetrics.THROTTLED)),
     /** The kernel's share of the client's CPU time. */
     CLIENT_KERNEL(Metrics.fraction("client:kernel")),
     /** The kernel's share of the server's CPU time. */

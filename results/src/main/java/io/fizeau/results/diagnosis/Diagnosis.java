@@ -58,7 +58,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         // Without retransmissions, each lost message counts as the deadline.
         if (mean.isLowerBound()
                 && median.load() == Load.SUSTAINED
-                && median.pathDrops() > 0
+                && median.drops() > 0
                 && !(median.get(Counter.RETRANSMISSIONS) > 0)) {
             return new Diagnosis(Bottleneck.LOSS, CommonRules.lossText(median));
         }

@@ -109,6 +109,11 @@ record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
                 && tail.valueNs() >= BUFFERED_MESSAGES * get(Counter.MESSAGE_INTERVAL);
     }
 
+    /** Returns the fraction of the time in which an open loop had a message in flight. */
+    double inFlightFraction() {
+        return get(Counter.IN_FLIGHT_TIME) / get(Counter.MESSAGE_INTERVAL);
+    }
+
     /** Returns whether one subscriber of a fan-out holds back the others. */
     boolean waitsForSubscriber() {
         return get(Counter.BLOCKING_QUEUE) > Saturation.MAX_STANDING_QUEUE || get(Counter.BLOCKED) >= 0.5;

@@ -40,6 +40,7 @@ final class LatencyRules {
             LatencyRules::environment,
             LatencyRules::cacheCoherence,
             LatencyRules::oneSide,
+            LatencyRules::queueAtOneSide,
             row -> badSubscriber(row, 0.5).filter(found -> !dominates(row, workNs(row))),
             LatencyRules::window,
             LatencyRules::wakeUps,
@@ -71,7 +72,10 @@ final class LatencyRules {
     private static final double MIN_KERNEL_SHARE = 0.4;
 
     /** Both sides pay for the transport. One is the limit if it has this many times the work of the other. */
-    private static final double ASYMMETRY = 3;
+    static final double ASYMMETRY = 3;
+
+    /** A message that takes as long as the work for this many has waited in a queue. */
+    private static final double MIN_QUEUED_MESSAGES = 3;
 
     /** Waking a thread on an idle virtual CPU takes up to this long. A longer wait is a timer. */
     private static final double MAX_WAKE_UP_NS = 100_000;
@@ -93,8 +97,11 @@ final class LatencyRules {
 
     static Optional<Diagnosis> loss(final Evidence row) {
         final TailLatency tail = row.tail();
-        if (row.get(RETRANSMISSIONS) == 0 && row.pathDrops() >= tail.fraction() && tail.isCensored()) {
-            return Optional.of(new Diagnosis(Bottleneck.LOSS, "the link drops messages, and none is retransmitted"));
+        if (row.get(RETRANSMISSIONS) == 0 && row.drops() >= tail.fraction() && tail.isCensored()) {
+            return Optional.of(new Diagnosis(
+                    Bottleneck.LOSS,
+                    (row.get(Counter.SOCKET_DROPS) > row.pathDrops() ? "a full socket buffer" : "the link")
+                            + " drops messages, and none is retransmitted"));
         }
         final double latencyNs = tail.isPresent() ? tail.valueNs() : row.get(MEDIAN_LATENCY);
         final double share = tail.isPresent() ? tail.fraction() : 0.5;
@@ -191,6 +198,17 @@ final class LatencyRules {
                                 && row.get(MEDIAN_LATENCY) > MAX_UNEXPLAINED_NS / 2);
         return CommonRules.side(
                 row, isServer, isMainPart && busy >= ASYMMETRY * row.get(isServer ? CLIENT_BUSY : SERVER_BUSY));
+    }
+
+    /** A side that is idle between the bursts of an open loop can still be saturated during each. */
+    static Optional<Diagnosis> queueAtOneSide(final Evidence row) {
+        final boolean isServer = RateRules.queuesBeyondClient(row);
+        return Diagnosis.when(
+                CommonRules.isSaturatedInFlight(row, isServer)
+                        && row.get(MEDIAN_LATENCY)
+                                >= Math.max(MIN_QUEUED_MESSAGES * workNs(row), MAX_UNEXPLAINED_NS / 2),
+                isServer ? Bottleneck.RECEIVER : Bottleneck.SENDER,
+                CommonRules.inFlightText(row));
     }
 
     /** Applies if at least a fraction of a fan-out's messages waits for one subscriber. */

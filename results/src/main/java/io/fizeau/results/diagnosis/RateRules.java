@@ -32,7 +32,9 @@ final class RateRules {
             RateRules::unreadSocket,
             RateRules::window,
             RateRules::loss,
+            CommonRules::quota,
             CommonRules::cpuShortage,
+            RateRules::socketOverflow,
             RateRules::ownLoop,
             RateRules::cacheCoherence,
             RateRules::server,
@@ -177,6 +179,18 @@ final class RateRules {
                 CommonRules.lossText(row));
     }
 
+    /** A server that has the capacity for an open loop still loses what a burst or a pause leaves no room for in its socket. */
+    private static Optional<Diagnosis> socketOverflow(final Evidence row) {
+        return Diagnosis.when(
+                row.get(Counter.FLIGHT_TIME) >= 0
+                        && row.get(SOCKET_DROPS) > Math.max(Saturation.MAX_OVERFLOW, row.pathDrops())
+                        && row.get(Counter.RETRANSMISSIONS) == 0
+                        && row.get(SERVER_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION
+                        && row.get(CLIENT_BUSY) < CommonRules.MAX_IDLE_BUSY_FRACTION,
+                Bottleneck.LOSS,
+                CommonRules.lossText(row));
+    }
+
     static boolean mayBeWindow(final Evidence row) {
         return row.get(WINDOW) > 0 && row.get(BYTES_PER_RTT) >= STALLED_WINDOW * row.get(WINDOW);
     }
@@ -230,7 +244,7 @@ final class RateRules {
     }
 
     /** Returns whether the backlog of an open loop consists of messages that the client has sent. */
-    private static boolean queuesBeyondClient(final Evidence row) {
+    static boolean queuesBeyondClient(final Evidence row) {
         return row.get(Counter.FLIGHT_TIME) >= CommonRules.DOMINANT_LATENCY_FRACTION * row.get(Counter.MEDIAN_LATENCY);
     }
 }

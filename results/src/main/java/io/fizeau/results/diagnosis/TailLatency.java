@@ -84,6 +84,13 @@ record TailLatency(String name, double valueNs, double fraction, double schedule
                         > forks.size();
     }
 
+    /** Returns the fraction of the messages that took longer than a latency below this percentile. */
+    double fractionAbove(final double latencyNs) {
+        final long count =
+                samples().stream().mapToLong(fork -> fork.countAbove(latencyNs)).sum();
+        return Math.max(fraction, (double) count / Math.max(1, messageCount()));
+    }
+
     long messageCount() {
         return messageCount(forks);
     }

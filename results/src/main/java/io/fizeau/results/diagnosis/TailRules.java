@@ -27,7 +27,8 @@ final class TailRules {
             TailRules::linkQueue,
             TailRules::stalls,
             TailRules::badSubscriber,
-            TailRules::generator);
+            TailRules::generator,
+            TailRules::busyServer);
 
     private static final List<DisturbanceKind> JVM_PAUSES = List.of(
             DisturbanceKind.SERVER_GC,
@@ -76,7 +77,11 @@ final class TailRules {
             case CPU_SHORTAGE -> excessNs(row) <= MAX_RUN_QUEUE_WAIT_NS;
             case CONNECTIONS, HARNESS -> fitsQueue;
             case SENDER, RECEIVER, SYSTEM_CALLS, SERVER, CLIENT ->
-                fitsQueue && row.load() == Load.SUSTAINED && (isSaturated || row.waitsForSubscriber());
+                fitsQueue
+                        && row.load() == Load.SUSTAINED
+                        && (isSaturated
+                                || row.waitsForSubscriber()
+                                || LatencyRules.queueAtOneSide(row).isPresent());
             default -> false;
         };
     }
@@ -146,13 +151,14 @@ final class TailRules {
         final boolean isHost = row.tail().hostFractionOfStalls() >= 0.5;
         final LongSummaryStatistics stalls = row.tail().disturbances(DisturbanceKind.HOST_STALL, longDelayNs(row));
         return Diagnosis.when(
-                isMainCause,
-                isHost ? Bottleneck.HOST_STALLS : Bottleneck.UNKNOWN,
-                NumberFormats.pluralize(stalls.getCount(), "stall") + ", up to "
-                        + NumberFormats.duration((double) stalls.getMax())
-                        + (isHost
-                                ? ""
-                                : ", while the JVMs' own threads, such as the JIT compilers, competed for the CPUs"));
+                        isMainCause,
+                        isHost ? Bottleneck.HOST_STALLS : Bottleneck.UNKNOWN,
+                        NumberFormats.pluralize(stalls.getCount(), "stall") + ", up to "
+                                + NumberFormats.duration((double) stalls.getMax())
+                                + (isHost
+                                        ? ""
+                                        : ", while the JVMs' own threads, such as the JIT compilers, competed for the CPUs"))
+                .map(found -> CommonRules.ofWaitForCpu(row, found));
     }
 
     /** A stall also leaves the slow or lossy subscriber behind the others. */
@@ -164,10 +170,28 @@ final class TailRules {
     private static Optional<Diagnosis> generator(final Evidence row) {
         final TailLatency tail = row.tail();
         return Diagnosis.when(
-                tail.scheduleLagNs() >= DOMINANT_LATENCY_FRACTION * tail.valueNs()
-                        && tail.forks().stream().allMatch(fork -> Double.isNaN(StallMetrics.fraction(fork))),
-                Bottleneck.HARNESS,
-                "the load generator is " + NumberFormats.duration(tail.scheduleLagNs()) + " late");
+                        tail.scheduleLagNs() >= DOMINANT_LATENCY_FRACTION * tail.valueNs()
+                                && tail.forks().stream().allMatch(fork -> Double.isNaN(StallMetrics.fraction(fork))),
+                        Bottleneck.HARNESS,
+                        "the load generator is " + NumberFormats.duration(tail.scheduleLagNs()) + " late")
+                .map(found -> CommonRules.ofWaitForCpu(row, found));
+    }
+
+    /**
+     * Applies to a handler that is sometimes slow. Any other cause would leave the server idle with messages in flight, and a pause
+     * that delays a fraction of the messages lasts at least that fraction of the time.
+     */
+    private static Optional<Diagnosis> busyServer(final Evidence row) {
+        if (!CommonRules.isSaturatedInFlight(row, true)
+                || !(row.get(Counter.SERVER_BUSY) >= LatencyRules.ASYMMETRY * row.get(Counter.CLIENT_BUSY))) {
+            return Optional.empty();
+        }
+        final double idleInFlight = row.inFlightFraction() - row.get(Counter.SERVER_BUSY);
+        final double slowFraction = row.tail().fractionAbove(row.get(MEDIAN_LATENCY) + longDelayNs(row));
+        return Diagnosis.when(
+                idleInFlight <= DOMINANT_LATENCY_FRACTION * slowFraction,
+                Bottleneck.RECEIVER,
+                CommonRules.inFlightText(row));
     }
 
     /** Returns the fraction of the messages to which the disturbances of a kind added {@link #longDelayNs} or more. */

@@ -1,5 +1,6 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
@@ -62,7 +63,8 @@ final class OpenLoopRules {
         final double responseNs = RowMetrics.value(row, Metrics.P99).value();
         return lagNs > Math.max(OpenLoopMetrics.NEGLIGIBLE_SCHEDULE_LAG_NS, DOMINANT_LAG_FRACTION * responseNs)
                         && Diagnosis.of(row, Metrics.P99)
-                                .filter(diagnosis -> diagnosis.bottleneck().isJvmPause())
+                                .filter(diagnosis -> diagnosis.bottleneck().isJvmPause()
+                                        || diagnosis.bottleneck() == Bottleneck.CPU_QUOTA)
                                 .isEmpty()
                 ? Stream.of(Finding.warning(
                         FindingKind.GENERATOR_LAG,

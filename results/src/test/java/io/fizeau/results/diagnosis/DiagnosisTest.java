@@ -109,6 +109,24 @@ class DiagnosisTest {
             # The socket overflows while the handler sleeps, or with each large message.
             SUSTAINED, UNKNOWN, MEDIAN_LATENCY=2e4 TAIL_LATENCY=3e8 SOCKET_DROPS=0.03 RETRANSMISSIONS=0.01
             SUSTAINED, LOSS, MEDIAN_LATENCY=2e4 TAIL_LATENCY=3e7 SOCKET_DROPS=0.03 RETRANSMISSIONS=0.01 PACKETS=200
+            # A CPU quota stops the threads, which then look late or preempted. Rare or brief throttling explains neither.
+            SATURATING, CPU_QUOTA, THROTTLED=1 CLIENT_RUN_QUEUE=0.25 CLIENT_BUSY=0.8
+            SATURATING, SENDER, THROTTLED=1 CLIENT_RUN_QUEUE=0.02 CLIENT_BUSY=0.98
+            SATURATING, CPU_SHORTAGE, THROTTLED=0.02 SERVER_RUN_QUEUE=0.5
+            SUSTAINED, CPU_QUOTA, THROTTLED=1 MEDIAN_LATENCY=1e7 SCHEDULE_LAG=9e6
+            SUSTAINED, CPU_QUOTA, THROTTLED=1 MEDIAN_LATENCY=2e4 TAIL_LATENCY=2.4e7 TAIL_LAG=2.3e7
+            SUSTAINED, HARNESS, THROTTLED=0.02 MEDIAN_LATENCY=2e4 TAIL_LATENCY=2.4e7 TAIL_LAG=2.3e7
+            # A burst overflows the socket of an idle server. A saturated server is the cause of its drops.
+            SATURATING, LOSS, SOCKET_DROPS=0.5 RETRANSMISSIONS=0 FLIGHT_TIME=5e6
+            SATURATING, RECEIVER, SOCKET_DROPS=0.5 RETRANSMISSIONS=0 FLIGHT_TIME=5e6 SERVER_BUSY=1
+            # A burst queues at the server, at the client, or at neither.
+            SUSTAINED, RECEIVER, SERVER_BUSY=0.25 IN_FLIGHT_TIME=2.7e4 MEDIAN_LATENCY=1.3e7 FLIGHT_TIME=1e7
+            SUSTAINED, RECEIVER, SERVER_BUSY=0.25 IN_FLIGHT_TIME=2.7e4 MEDIAN_LATENCY=1.3e7 FLIGHT_TIME=1e7 TAIL_LATENCY=2.6e7
+            SUSTAINED, SENDER, IN_FLIGHT_TIME=1.1e4 MEDIAN_LATENCY=5e6 FLIGHT_TIME=1e4
+            SUSTAINED, UNKNOWN, SERVER_BUSY=0.25 IN_FLIGHT_TIME=9e4 MEDIAN_LATENCY=1.3e7 FLIGHT_TIME=1e7
+            # A handler is sometimes slow, or the server is idle during a pause.
+            SUSTAINED, RECEIVER, SERVER_BUSY=0.4 IN_FLIGHT_TIME=4.05e4 MEDIAN_LATENCY=5e4 TAIL_LATENCY=7e7
+            SUSTAINED, UNKNOWN, SERVER_BUSY=0.4 IN_FLIGHT_TIME=4.5e4 MEDIAN_LATENCY=5e4 TAIL_LATENCY=7e7
             # As on macOS.
             SUSTAINED, UNKNOWN, MEDIAN_LATENCY=2e4 CLIENT_BUSY=NaN
             """)
@@ -119,6 +137,8 @@ class DiagnosisTest {
             String[] parts = pair.split("=", 2);
             if (parts[0].equals("TAIL_LATENCY")) {
                 tail = new TailLatency("p99", Double.parseDouble(parts[1]), 0.01, Double.NaN, List.of());
+            } else if (parts[0].equals("TAIL_LAG")) {
+                tail = new TailLatency("p99", tail.valueNs(), 0.01, Double.parseDouble(parts[1]), List.of());
             } else {
                 values.put(Counter.valueOf(parts[0]), Double.valueOf(parts[1]));
             }

@@ -56,6 +56,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     private final List<ReceiverThread> receivers = new ArrayList<>();
     private final ConnectionSink sink = new ConnectionSink();
     private final PhaseState phaseState = new PhaseState();
+    private final InFlightTimer inFlight = new InFlightTimer();
     private final StallDetector stallDetector;
     private int phase;
     private long startNs;
@@ -168,6 +169,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         usefulPollCount = -sumOverReceivers(receiver -> receiver.usefulPollCount);
         LoadConnection.beginAll(connections, check, phase);
         startNs = System.nanoTime();
+        inFlight.reset(startNs);
     }
 
     /**
@@ -237,6 +239,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         while (responseCount() < sender.accepted() && System.nanoTime() - endNs < 0) {
             sink.idle(endNs);
         }
+        inFlight.onDrained(System.nanoTime());
         return responseCount() >= sender.accepted();
     }
 
@@ -403,6 +406,11 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
                 : sizeClasses.drain(counts.missing() > 0 ? counts.scheduled() : 0, loopSettings.deadlineNs());
     }
 
+    /** Returns for how long the last phase had at least one message in flight. */
+    public long inFlightNs() {
+        return inFlight.totalNs();
+    }
+
     /** Returns what the first messages of a phase put on the wire. */
     public OfferedBits offeredBits(final long messageCount) {
         return OfferedBits.of(settings, messageCount);
@@ -547,6 +555,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
 
         @Override
         public SendStatus offer(final long sequence, final long intendedNs) {
+            inFlight.onSend(intendedNs);
             if (perSize != null) {
                 return perSize.offer(requests, sequence, intendedNs);
             }
@@ -576,7 +585,11 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         @Override
         public void idle(final long waitDeadlineNs) {
             if (pollOnce() == 0) {
-                firstControlChannel().idle(progress());
+                final long responseCount = responseCount();
+                if (inFlight.isInFlight() && responseCount >= sender.accepted()) {
+                    inFlight.onDrained(System.nanoTime());
+                }
+                firstControlChannel().idle(sender.accepted() + responseCount);
             }
             if (--idlesUntilCheck <= 0) {
                 checkLiveness();
