@@ -18,7 +18,8 @@ import org.openjdk.jmh.runner.IterationType;
  * <ul> <li>{@code server:messages}: the messages received in the iteration, including JMH's calls outside the timed
  * window.
  *   <li>{@code server:alloc.norm}: the bytes that the server threads allocated per message.
- *   <li>{@code server:cpu.norm}: their CPU time per message; for a spinning thread, this is just the message interval.
+ *   <li>{@code server:cpu.norm}: the server's CPU time per message of the client, even if some never arrive; for a spinning
+ *       thread, this is just the message interval.
  *   <li>{@code server:polls.useful}: the fraction of polls that did work, if threads spin; the remainder is their
  *       headroom. </ul>
  *
@@ -41,16 +42,18 @@ public final class ServerProfiler implements InternalProfiler {
             final BenchmarkParams benchmarkParams,
             final IterationParams iterationParams,
             final IterationResult result) {
-        final ServerStatistics statistics = ServerStatisticsHolder.take();
-        if (statistics == null
-                || statistics.messages() == 0
+        final ServerStatisticsHolder.Iteration iteration = ServerStatisticsHolder.take();
+        if (iteration == null
+                || iteration.statistics().messages() == 0
+                || iteration.clientMessages() == 0
                 || iterationParams.getType() != IterationType.MEASUREMENT) {
             return List.of();
         }
-        final double messages = statistics.messages();
+        final ServerStatistics statistics = iteration.statistics();
+        final double cpuNs = (double) statistics.cpuNs() / iteration.clientMessages();
         final List<Result<?>> results = new ArrayList<>(List.of(
-                new IntervalResult("server:messages", messages, "#", AggregationPolicy.SUM),
-                new IntervalResult("server:cpu.norm", statistics.cpuNs() / messages, "ns/op", AggregationPolicy.AVG)));
+                new IntervalResult("server:messages", (double) statistics.messages(), "#", AggregationPolicy.SUM),
+                new IntervalResult("server:cpu.norm", cpuNs, "ns/op", AggregationPolicy.AVG)));
         new Allocation(statistics.allocatedBytes(), statistics.messages())
                 .perMessage("server:alloc.norm")
                 .ifPresent(results::add);

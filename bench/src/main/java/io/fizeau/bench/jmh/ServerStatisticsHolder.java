@@ -10,17 +10,19 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class ServerStatisticsHolder {
-    private static final AtomicReference<@Nullable ServerStatistics> LAST_PUBLISHED = new AtomicReference<>();
+    private static final AtomicReference<@Nullable Iteration> LAST_PUBLISHED = new AtomicReference<>();
+
+    record Iteration(ServerStatistics statistics, long clientMessages) {}
 
     private ServerStatisticsHolder() {}
 
-    /** Publishes the statistics of the iteration that has just ended. */
-    public static void publish(final ServerStatistics statistics) {
-        LAST_PUBLISHED.set(statistics);
+    /** Publishes the statistics of the iteration that has just ended, and the messages by which the client divides its own costs. */
+    public static void publish(final ServerStatistics statistics, final long clientMessages) {
+        LAST_PUBLISHED.set(new Iteration(statistics, clientMessages));
     }
 
     /** Returns and clears the published statistics; null if there are none. */
-    static @Nullable ServerStatistics take() {
+    static @Nullable Iteration take() {
         return LAST_PUBLISHED.getAndSet(null);
     }
 }

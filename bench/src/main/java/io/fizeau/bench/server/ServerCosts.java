@@ -1,16 +1,18 @@
 package io.fizeau.bench.server;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.common.usage.SideCpuClock;
 import io.fizeau.bench.common.usage.UsageMeter;
 import io.fizeau.bench.common.usage.WaitModel;
 import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The CPU time, allocation and poll counts of a server's threads, excluding pauses between time slices. Thread-safe.
+ * The CPU time, allocation and poll counts of a server, excluding pauses between time slices. Thread-safe.
  */
 final class ServerCosts implements AutoCloseable {
     private final UsageMeter usage;
+    private final SideCpuClock cpuClock;
     private final PinnedThreads threads;
     private final Set<PollCounter> pollCounters = new HashSet<>();
     private final PollCounter retiredCounter = new PollCounter();
@@ -22,9 +24,10 @@ final class ServerCosts implements AutoCloseable {
     private long polls;
     private long usefulPolls;
 
-    ServerCosts(final WaitModel waitModel, final PinnedThreads threads) {
+    ServerCosts(final WaitModel waitModel, final PinnedThreads threads, final boolean ownsProcess) {
         this.usage = new UsageMeter(waitModel, threads);
         this.threads = threads;
+        this.cpuClock = new SideCpuClock(threads, ownsProcess);
     }
 
     /** Returns a counter for one polling thread. */
@@ -55,7 +58,7 @@ final class ServerCosts implements AutoCloseable {
     }
 
     private void addReadings(final int sign) {
-        cpuNs += sign * threads.cpuNs();
+        cpuNs += sign * cpuClock.nanoTime();
         polls += sign * retiredCounter.polls();
         usefulPolls += sign * retiredCounter.usefulPolls();
         for (final PollCounter counter : pollCounters) {
@@ -67,13 +70,14 @@ final class ServerCosts implements AutoCloseable {
     /** Returns the totals, together with the given message counters. */
     synchronized ServerStatistics statistics(
             final long messages, final long bytes, final long invalidMessages, final long errors) {
+        cpuClock.findCompilers();
         final int sign = isPaused ? 0 : 1;
         return new ServerStatistics(
                 messages,
                 bytes,
                 invalidMessages,
                 errors,
-                cpuNs + sign * threads.cpuNs(),
+                cpuNs + sign * cpuClock.nanoTime(),
                 allocatedBytes + sign * threads.allocatedBytes(),
                 polls
                         + sign
@@ -91,7 +95,8 @@ final class ServerCosts implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         usage.close();
+        cpuClock.close();
     }
 }

@@ -3,6 +3,7 @@ package io.fizeau.bench.server;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.bench.common.pin.CpuSet;
+import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -67,6 +68,7 @@ public final class ServerMain {
                                 server.close();
                             },
                             "fizeau-stop"));
+            PinnedThreads.joinHarness();
             ServerControlProtocol.serve(server, HeartbeatInputStream.standardInput(), controlOut);
         } catch (final TransportException e) {
             ServerControlProtocol.reportFailure(controlOut, String.valueOf(e.getMessage()));

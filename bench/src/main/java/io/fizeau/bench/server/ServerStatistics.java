@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param bytes the number of bytes received.
  * @param invalidMessages the number of messages with an invalid length, phase or content.
  * @param errors the sum of transport and handler errors, rejected peers, and messages dropped as possibly forged.
- * @param cpuNs the CPU time of the serving threads.
+ * @param cpuNs the CPU time of the server, by a {@code SideCpuClock}.
  * @param allocatedBytes the heap allocation of the serving threads.
  * @param polls the number of non-blocking polls; 0 if the transport's internal threads poll.
  * @param usefulPolls the number of polls that found work.

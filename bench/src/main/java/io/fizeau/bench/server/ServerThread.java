@@ -107,7 +107,7 @@ public final class ServerThread implements BenchmarkServer {
     private volatile boolean isDrained; // written by the draining thread
 
     /**
-     * Opens a node and starts serving on the given address.
+     * Opens a node and starts serving on the given address, as the only work of this process.
      *
      * @param errorHandler receives errors and rejected peers on any thread; must not block for long.
      * @param fatalErrorHandler receives the cause of a fatal error, possibly more than once and on any thread; must not block.
@@ -119,6 +119,16 @@ public final class ServerThread implements BenchmarkServer {
             final ServerSettings settings,
             final ErrorHandler errorHandler,
             final Consumer<String> fatalErrorHandler) {
+        this(transport, bindAddress, settings, errorHandler, fatalErrorHandler, true);
+    }
+
+    private ServerThread(
+            final ConfiguredTransport transport,
+            final Address bindAddress,
+            final ServerSettings settings,
+            final ErrorHandler errorHandler,
+            final Consumer<String> fatalErrorHandler,
+            final boolean ownsProcess) {
         this.transport = transport;
         this.waitModel = WaitModel.ofServer(transport);
         final boolean usesInternalThreads = !waitModel.isCallerDriven();
@@ -131,7 +141,7 @@ public final class ServerThread implements BenchmarkServer {
         this.fatalErrorHandler = fatalErrorHandler;
         this.transportIdleMode = transport.settings().get(CommonOptions.IDLE);
         this.threads = cpus.newThreads("server", usesInternalThreads);
-        this.costs = new ServerCosts(waitModel, threads);
+        this.costs = new ServerCosts(waitModel, threads, ownsProcess);
         this.isBlocking = waitModel.blocks();
         this.supportsConcurrentSend = transport.guarantees().ioModel().allowsConcurrentSend();
         this.isPolledPerConnection =
@@ -182,14 +192,14 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     /**
-     * Opens a node and starts serving on the given address.
+     * Opens a node and starts serving on the given address, in the process of a client.
      *
      * @return the running server, which the caller closes.
      * @throws TransportException if the transport is unavailable or the address cannot be bound.
      */
     public static ServerThread start(
             final ConfiguredTransport transport, final Address bindAddress, final ServerSettings settings) {
-        return new ServerThread(transport, bindAddress, settings, error -> {}, reason -> {});
+        return new ServerThread(transport, bindAddress, settings, error -> {}, reason -> {}, false);
     }
 
     @Override

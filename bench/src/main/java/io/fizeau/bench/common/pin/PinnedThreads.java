@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,6 +25,12 @@ public final class PinnedThreads implements ThreadFactory {
     private static final String NAME_PREFIX = "fizeau-";
     private static final LongUnaryOperator CPU_NS = bean()::getThreadCpuTime;
     private static final LongUnaryOperator ALLOCATED_BYTES = bean()::getThreadAllocatedBytes;
+
+    /** Every factory of this process, which creates a few in its life. */
+    private static final List<PinnedThreads> FACTORIES = new CopyOnWriteArrayList<>();
+
+    /** Accounts for the harness's own threads, and pins none. */
+    private static final PinnedThreads HARNESS = new PinnedThreads("harness", CpuSet.of());
 
     private final String name;
     private final CpuSet cpus;
@@ -55,6 +62,7 @@ public final class PinnedThreads implements ThreadFactory {
         this.name = name;
         this.cpus = cpus;
         this.group = new ThreadGroup(NAME_PREFIX + name);
+        FACTORIES.add(this);
     }
 
     @Override
@@ -73,34 +81,44 @@ public final class PinnedThreads implements ThreadFactory {
 
     /** Creates an unstarted thread with the given affinity, of the type that the given factory creates. */
     public Thread newThread(final Runnable task, final CpuSet affinity, final ThreadFactory threadType) {
-        final Thread thread = newDaemon(threadType, name + '-' + threadCounter.getAndIncrement(), () -> {
+        return newAccountedThread(threadType, name + '-' + threadCounter.getAndIncrement(), () -> {
             final String error = CpuAffinity.set(affinity);
             if (!error.isEmpty()) {
                 pinningError = error;
             }
+            task.run();
+        });
+    }
+
+    /**
+     * Creates an unstarted daemon thread for the harness. It inherits the caller's affinity, and no node is charged for it.
+     */
+    public static Thread newDaemon(final String name, final Runnable task) {
+        return HARNESS.newAccountedThread(Thread::new, name, task);
+    }
+
+    /** Declares that the calling thread works only for the harness from now on, until the process exits. */
+    public static void joinHarness() {
+        HARNESS.add(Thread.currentThread());
+    }
+
+    private Thread newAccountedThread(final ThreadFactory threadType, final String threadName, final Runnable task) {
+        final Thread thread = threadType.newThread(() -> {
             try {
                 task.run();
             } finally {
                 onThreadExit();
             }
         });
+        thread.setName(NAME_PREFIX + threadName);
+        thread.setDaemon(true);
+        add(thread);
+        return thread;
+    }
+
+    private void add(final Thread thread) {
         liveThreads.add(thread);
         invalidateSnapshot();
-        return thread;
-    }
-
-    /**
-     * Creates an unstarted daemon thread for the harness. It inherits the caller's affinity and is not accounted for.
-     */
-    public static Thread newDaemon(final String name, final Runnable task) {
-        return newDaemon(Thread::new, name, task);
-    }
-
-    private static Thread newDaemon(final ThreadFactory threadType, final String name, final Runnable task) {
-        final Thread thread = threadType.newThread(task);
-        thread.setName(NAME_PREFIX + name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** Returns why a thread could not be pinned, or an empty string. */
@@ -125,6 +143,15 @@ public final class PinnedThreads implements ThreadFactory {
     /** Returns the total CPU time of all threads so far. */
     public long cpuNs() {
         return sum(terminatedCpuNs, CPU_NS);
+    }
+
+    /** Returns the total CPU time so far of the harness's own threads, and of the other nodes in this process. */
+    public long cpuNsOfOtherFactories() {
+        long sumNs = 0;
+        for (final PinnedThreads factory : FACTORIES) {
+            sumNs += factory == this ? 0 : factory.cpuNs();
+        }
+        return sumNs;
     }
 
     /** Returns the CPU time of each live thread of the node or its library, by thread ID. */

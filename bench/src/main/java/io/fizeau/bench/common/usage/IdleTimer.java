@@ -27,7 +27,8 @@ public final class IdleTimer {
 
     private final NanoClock clock;
     private final NanoClock cpuClock;
-    private final AtomicLong callbackWaitNs = new AtomicLong();
+    private final AtomicLong waitCpuNs = new AtomicLong();
+    private final AtomicLong spinWaitNs = new AtomicLong();
     private final AtomicLong idleNs = new AtomicLong();
 
     // Written by the owning thread.
@@ -38,6 +39,7 @@ public final class IdleTimer {
     private long waitEndCpuNs;
     private boolean hasWorked = true;
     private boolean hasRetried;
+    private boolean isSpinWaiting;
 
     IdleTimer(final NanoClock clock, final NanoClock cpuClock) {
         this.cpuClock = cpuClock;
@@ -70,11 +72,12 @@ public final class IdleTimer {
     }
 
     /**
-     * Idles once, after a duty cycle without work. A wait for callbacks is timed by the thread's CPU clock, at the cost of a
-     * system call, because the library's threads often run on the same CPU meanwhile.
+     * Idles once, after a duty cycle without work. An {@link IdleKind#WAIT} is timed by the thread's CPU clock, at the
+     * cost of a system call, because the delivering threads often run on the same CPU meanwhile.
      */
-    public void idle(final WaitModel waitModel, final IdleStrategy strategy) {
-        if (waitModel != WaitModel.LIBRARY_CALLBACKS) {
+    public void idle(final IdleKind kind, final IdleStrategy strategy) {
+        if (kind != IdleKind.WAIT) {
+            isSpinWaiting = kind == IdleKind.SPIN_WAIT;
             onPoll(0);
             strategy.idle();
             return;
@@ -82,7 +85,7 @@ public final class IdleTimer {
         final long startCpuNs = hasWorked ? cpuClock.nanoTime() : hasRetried ? startAfterRetry() : waitEndCpuNs;
         strategy.idle();
         waitEndCpuNs = cpuClock.nanoTime();
-        callbackWaitNs.lazySet(callbackWaitNs.getPlain() + waitEndCpuNs - startCpuNs);
+        waitCpuNs.lazySet(waitCpuNs.getPlain() + waitEndCpuNs - startCpuNs);
         hasWorked = false;
         hasRetried = false;
     }
@@ -98,7 +101,11 @@ public final class IdleTimer {
     private void endBlock() {
         final long nowNs = clock.nanoTime();
         final long elapsedNs = nowNs - blockStartNs;
-        idleNs.lazySet(idleNs.getPlain() + (hasWorked ? Math.min(elapsedNs, blockPolls * emptyPollNs) : elapsedNs));
+        final long blockIdleNs = hasWorked ? Math.min(elapsedNs, blockPolls * emptyPollNs) : elapsedNs;
+        idleNs.lazySet(idleNs.getPlain() + blockIdleNs);
+        if (isSpinWaiting) {
+            spinWaitNs.lazySet(spinWaitNs.getPlain() + blockIdleNs);
+        }
         if (!hasWorked) {
             // The limit keeps one stall from turning the following work into idle time.
             emptyPollNs = Math.min(elapsedNs / blockPolls, 2 * emptyPollNs + 1);
@@ -109,9 +116,14 @@ public final class IdleTimer {
         hasWorked = false;
     }
 
-    /** Returns the CPU time of the waits for callbacks so far. */
-    long callbackWaitNs() {
-        return callbackWaitNs.get();
+    /** Returns the CPU time in {@link IdleKind#WAIT} so far. */
+    long waitCpuNs() {
+        return waitCpuNs.get();
+    }
+
+    /** Returns the elapsed time in {@link IdleKind#SPIN_WAIT} so far. */
+    long spinWaitNs() {
+        return spinWaitNs.get();
     }
 
     /** Returns the time in empty polls so far. */

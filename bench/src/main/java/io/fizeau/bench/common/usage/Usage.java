@@ -33,6 +33,13 @@ public record Usage(Map<UsageCounter, Long> values) {
         return Math.min(1, (double) get(time) / get(UsageCounter.ELAPSED_NS));
     }
 
+    /** Returns the CPU time in which the message thread only waited for other threads to deliver. */
+    public double generatorWaitNs() {
+        final long spinNs = get(UsageCounter.SPIN_WAIT_NS);
+        // A spinning thread has no CPU during a stall.
+        return get(UsageCounter.WAIT_CPU_NS) + (spinNs == 0 ? 0 : spinNs * fraction(UsageCounter.THREAD_CPU_NS));
+    }
+
     /** Returns the fraction of the time in which the message thread was runnable without a CPU; NaN if it is unknown. */
     public double runQueueFraction() {
         return Math.min(1, (double) get(UsageCounter.RUN_QUEUE_NS) / get(UsageCounter.RUN_QUEUE_OBSERVED_NS));

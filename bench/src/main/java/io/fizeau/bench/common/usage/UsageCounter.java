@@ -20,9 +20,11 @@ public enum UsageCounter {
     RUN_QUEUE_OBSERVED_NS,
     /** The time of the message thread in the empty polls of the harness. */
     IDLE_NS,
-    /** The CPU time that the message thread spent waiting for a library's callbacks. */
-    CALLBACK_WAIT_NS,
-    /** The busy time of a library's own threads, by a {@link LibraryThreadClock}. */
+    /** The CPU time of the message thread in {@link IdleKind#WAIT}. */
+    WAIT_CPU_NS,
+    /** Its elapsed time in {@link IdleKind#SPIN_WAIT}. */
+    SPIN_WAIT_NS,
+    /** The busy time of the blocking threads of a transport or its library, by a {@link LibraryThreadClock}. */
     LIBRARY_BUSY_NS,
     /** The CPU time of the message thread in polls that did work; 0 unless it uses a {@link WorkTimer}. */
     WORK_NS

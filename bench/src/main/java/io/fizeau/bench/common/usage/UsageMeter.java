@@ -25,7 +25,7 @@ public final class UsageMeter implements AutoCloseable {
 
     /** Creates a paused meter for one side, whose node has the given threads. */
     public UsageMeter(final WaitModel waitModel, final PinnedThreads threads) {
-        this.libraryClock = waitModel.hasLibraryThreads()
+        this.libraryClock = waitModel.hasBlockingThreads()
                 ? new LibraryThreadClock(threads::cpuNsByNodeThread, threads.workerCpuCount())
                 : () -> 0;
     }
@@ -72,7 +72,8 @@ public final class UsageMeter implements AutoCloseable {
             threadCpuNs = Math.max(threadCpuNs, threadBean.getThreadCpuTime(messageThread.getId()));
             totals[index(UsageCounter.THREAD_CPU_NS)] += sign * threadCpuNs;
             totals[index(UsageCounter.IDLE_NS)] += sign * idleTimer.idleNs();
-            totals[index(UsageCounter.CALLBACK_WAIT_NS)] += sign * idleTimer.callbackWaitNs();
+            totals[index(UsageCounter.WAIT_CPU_NS)] += sign * idleTimer.waitCpuNs();
+            totals[index(UsageCounter.SPIN_WAIT_NS)] += sign * idleTimer.spinWaitNs();
         }
         if (schedStat.isPresent()) {
             schedStat.get().update();

@@ -19,7 +19,7 @@ public enum WaitModel {
     TRANSPORT_BLOCKS,
     /** A library's threads block, and fill a queue that the harness's thread polls. */
     LIBRARY_QUEUE,
-    /** A library's threads block, and run the handlers. The load generator's waiting is no cost of that library. */
+    /** A library's threads block, and run the handlers. */
     LIBRARY_CALLBACKS;
 
     /** Returns the model of one side. */
@@ -71,6 +71,11 @@ public enum WaitModel {
     /** Returns whether the messages pass through a library's own threads. */
     public boolean hasLibraryThreads() {
         return this == LIBRARY_QUEUE || this == LIBRARY_CALLBACKS;
+    }
+
+    /** Returns whether the transport or its library has threads that block, so that their CPU time is their work. */
+    boolean hasBlockingThreads() {
+        return hasLibraryThreads() || this == TRANSPORT_BLOCKS;
     }
 
     /** Returns how the thread of the handlers waits, for a fork's notes: {@code blocks}, or else its idle mode. */

@@ -1,5 +1,6 @@
 package io.fizeau.bench.fork.load;
 
+import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
@@ -53,8 +54,8 @@ public final class CompetingTcpFlow implements AutoCloseable {
             final CompetingTcpFlow flow =
                     new CompetingTcpFlow(sender, listener.socket().accept().getChannel());
 
-            startDaemon("competing-receiver", flow::receive);
-            startDaemon("competing-credits", flow::discardCredits);
+            PinnedThreads.newDaemon("competing-receiver", flow::receive).start();
+            PinnedThreads.newDaemon("competing-credits", flow::discardCredits).start();
             return flow;
         } catch (final IOException e) {
             CloseHelper.quietClose(sender);
@@ -64,7 +65,7 @@ public final class CompetingTcpFlow implements AutoCloseable {
 
     /** Starts to send. Call it once. */
     public void start() {
-        startDaemon("competing-sender", this::send);
+        PinnedThreads.newDaemon("competing-sender", this::send).start();
     }
 
     /**
@@ -128,12 +129,6 @@ public final class CompetingTcpFlow implements AutoCloseable {
         } catch (final IOException e) {
             failure = e;
         }
-    }
-
-    private static void startDaemon(final String name, final Runnable task) {
-        final Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private static TransportException failure(final IOException cause) {

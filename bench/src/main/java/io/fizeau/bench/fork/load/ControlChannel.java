@@ -1,6 +1,7 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.stall.StallDetector;
+import io.fizeau.bench.common.usage.IdleKind;
 import io.fizeau.bench.common.usage.IdleTimer;
 import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.protocol.ControlFrame;
@@ -82,6 +83,7 @@ public final class ControlChannel {
     private final StallDetector stallDetector;
     private final int pollsPerCheck;
     private final IdleTimer idleTimer;
+    private final IdleKind idleKind;
 
     // Written by the load generator's thread between phases; published by the next request.
     private volatile int runId;
@@ -124,6 +126,7 @@ public final class ControlChannel {
         this.isEchoedByServer = settings.guarantees().has(Guarantee.CLIENT_ONLY);
         this.hasFixedRequest = settings.guarantees().has(Guarantee.FIXED_REQUEST);
         this.idleTimer = IdleTimer.ofCurrentThread();
+        this.idleKind = IdleKind.of(waitModel, isCallerDriven, settings.idleMode());
         this.idleStrategy = settings.idleMode().newStrategy();
         this.pollsPerCheck = settings.idleMode() == IdleMode.SPIN ? POLLS_PER_CHECK : YIELDS_PER_CHECK;
     }
@@ -364,7 +367,7 @@ public final class ControlChannel {
             progressAtLastIdle = progress;
             idleTimer.onWork();
         }
-        idleTimer.idle(waitModel, idleStrategy);
+        idleTimer.idle(idleKind, idleStrategy);
         stallDetector.onPoll();
         // A blocking poll costs more than a check.
         if (isBlocking || --pollsUntilCheck <= 0) {

@@ -1,33 +1,61 @@
 package io.fizeau.bench.common.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.within;
 
+import io.fizeau.core.settings.IdleMode;
 import java.util.SplittableRandom;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class IdleTimerTest {
     private long nowNs;
     private long clockReads;
 
     @Test
-    void shouldCountOnlyTheCpuTimeOfWaitsForCallbacks() {
+    void shouldCountOnlyTheCpuTimeOfWaitsForOtherThreads() {
         MutableLong cpuNs = new MutableLong();
         IdleTimer timer = new IdleTimer(() -> nowNs += 1_000_000, cpuNs::get);
-        for (WaitModel model : WaitModel.values()) {
+        for (IdleKind kind : IdleKind.values()) {
             for (int message = 0; message < 10; message++) {
                 cpuNs.addAndGet(5_000);
                 timer.onWork();
-                timer.idle(model, NoOpIdleStrategy.INSTANCE);
+                timer.idle(kind, NoOpIdleStrategy.INSTANCE);
                 cpuNs.addAndGet(300);
-                timer.idle(model, NoOpIdleStrategy.INSTANCE);
+                timer.idle(kind, NoOpIdleStrategy.INSTANCE);
             }
         }
-        assertThat(timer.callbackWaitNs()).isEqualTo(3_000);
+        assertThat(timer.waitCpuNs()).isEqualTo(3_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POLL, 0", "SPIN_WAIT, 0.8"})
+    void shouldSampleASpinningWaitWithoutTheCpuClock(IdleKind kind, double waitFraction) {
+        IdleTimer timer = new IdleTimer(() -> nowNs, () -> fail("the CPU clock was read"));
+        for (int message = 0; message < 10_000; message++) {
+            nowNs += 2_000;
+            timer.onWork();
+            for (int spin = 0; spin < 200; spin++) {
+                nowNs += 40;
+                timer.idle(kind, NoOpIdleStrategy.INSTANCE);
+            }
+        }
+
+        assertThat((double) timer.spinWaitNs() / nowNs).isCloseTo(waitFraction, within(0.02));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldChargeIdlingOnlyToAThreadThatDelivers(WaitModel model) {
+        for (IdleMode mode : IdleMode.values()) {
+            assertThat(IdleKind.of(model, true, mode)).isEqualTo(IdleKind.POLL);
+            assertThat(IdleKind.of(model, false, mode)).isNotEqualTo(IdleKind.POLL);
+        }
     }
 
     @ParameterizedTest
@@ -38,9 +66,9 @@ class IdleTimerTest {
         for (int retry = 0; retry < 100; retry++) {
             cpuNs.addAndGet(retryNs);
             timer.onRetry();
-            timer.idle(WaitModel.LIBRARY_CALLBACKS, NoOpIdleStrategy.INSTANCE);
+            timer.idle(IdleKind.WAIT, NoOpIdleStrategy.INSTANCE);
         }
-        assertThat((double) timer.callbackWaitNs() / cpuNs.get()).isCloseTo(waitShare, within(0.02));
+        assertThat((double) timer.waitCpuNs() / cpuNs.get()).isCloseTo(waitShare, within(0.02));
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.fizeau.studies.scale.connections;
 
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.common.usage.IdleKind;
 import io.fizeau.bench.common.usage.IdleTimer;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.core.address.Address;
@@ -37,6 +38,7 @@ public final class ConnectionSetupLoad implements AutoCloseable {
     private final LatencyRecorder connectTimes = LatencyRecorder.withEpisodes();
     private final LatencyRecorder firstResponseTimes = LatencyRecorder.withEpisodes();
     private final IdleStrategy idleStrategy;
+    private final IdleKind idleKind;
     private final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
     private long startedCount;
     private long completedCount;
@@ -56,6 +58,10 @@ public final class ConnectionSetupLoad implements AutoCloseable {
         }
         this.context = context;
         // Yield the CPU to the transport's internal threads.
+        this.idleKind = IdleKind.of(
+                context.waitModel(),
+                !context.usesInternalThreads(),
+                context.settings().idleMode());
         this.idleStrategy = (context.usesInternalThreads()
                         ? IdleMode.YIELD
                         : context.settings().idleMode())
@@ -95,7 +101,7 @@ public final class ConnectionSetupLoad implements AutoCloseable {
 
     private void afterWork(final int workCount) {
         if (PollLog.afterPoll(workCount) == 0) {
-            idleTimer.idle(context.waitModel(), idleStrategy);
+            idleTimer.idle(idleKind, idleStrategy);
             if (--idlesUntilLivenessCheck <= 0) {
                 checkLiveness();
             }

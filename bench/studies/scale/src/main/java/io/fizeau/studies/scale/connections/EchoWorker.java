@@ -1,5 +1,6 @@
 package io.fizeau.studies.scale.connections;
 
+import io.fizeau.bench.common.usage.IdleKind;
 import io.fizeau.bench.common.usage.IdleTimer;
 import io.fizeau.bench.common.workload.RandomMessage;
 import io.fizeau.bench.fork.load.ClientContext;
@@ -89,7 +90,7 @@ final class EchoWorker {
         if (context.usesInternalThreads()) {
             final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
             idleTimer.onWork(); // only the sleep is excluded
-            idleTimer.idle(context.waitModel(), SLEEP);
+            idleTimer.idle(IdleKind.WAIT, SLEEP);
             firstControlChannel().onDutyCycle(responseCount());
         } else {
             pollCount++;
