@@ -15,7 +15,7 @@ public enum ThreadKind {
     /** Platform threads, created by the node's context. */
     PLATFORM,
     /**
-     * Virtual threads. They are not created by the node's context, so it cannot count them or set their CPU affinity;
+     * Virtual threads. They are not created by the node's context, so it cannot observe them or set their CPU affinity;
      * only the whole process can be pinned.
      */
     VIRTUAL;

@@ -28,7 +28,7 @@ class CpuTimeIT extends DifferentialCases {
     Map<String, Executable> fixedCases() {
         return Map.of(
                 "virtual-threads",
-                () -> checkWork("tcp-blocking?threads=virtual", 100, 2000, " --java " + newerJdk()),
+                () -> checkWork("tcp-blocking?threads=virtual", 40, 5000, " --java " + newerJdk()),
                 "background-flow",
                 () -> checkWork(
                         "tcp-blocking", 50, 2000, " --impair delay=1ms:rate=100mbit:queue=50k", " -p background=cubic"),
@@ -45,7 +45,7 @@ class CpuTimeIT extends DifferentialCases {
 
     @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
-        long workUs = Math.round(logUniform(random, 1500, 4000));
+        long workUs = Math.round(logUniform(random, 3000, 6000));
         long rate = Math.round(logUniform(random, 0.05, 0.2) * 1e6 / workUs);
         checkWork(BLOCKING.get(number - 1), rate, workUs, "");
     }
