@@ -45,7 +45,7 @@ class CpuTimeIT extends DifferentialCases {
 
     @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
-        long workUs = Math.round(logUniform(random, 3000, 6000));
+        long workUs = Math.round(logUniform(random, 5000, 10_000));
         long rate = Math.round(logUniform(random, 0.05, 0.2) * 1e6 / workUs);
         checkWork(BLOCKING.get(number - 1), rate, workUs, "");
     }
@@ -54,7 +54,7 @@ class CpuTimeIT extends DifferentialCases {
         checkWork(spec, rate, workUs, options, "");
     }
 
-    /** The work is timed by the wall clock, so a stall shortens it. The transport's own work and its wake-ups add to it. */
+    /** The work is timed by the wall clock, so a stall shortens it. The transport's own work adds to it, and at these rates its code is interpreted. */
     private void checkWork(String spec, long rate, long workUs, String options, String params) throws Exception {
         CommandResult result = fizeau(
                 "run --suites openloop --transports %s+fault?us=%s --rates %s --plugin %s%s%s -p service=constant:%sus%s",
