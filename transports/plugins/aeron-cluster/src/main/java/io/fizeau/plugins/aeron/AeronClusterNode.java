@@ -19,31 +19,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.NoOpLock;
 
-/** One node of Aeron Cluster: a media driver, an archive, a consensus module and a service, each with one thread. */
+/**
+ * One node of Aeron Cluster. The media driver, the archive and the service each have a thread. The consensus module runs on the
+ * thread that creates and polls the node.
+ */
 final class AeronClusterNode implements ClusterServer {
     private static final int HEARTBEATS_PER_TIMEOUT = 5;
-    private static final int VOTING_ROUNDS_PER_TIMEOUT = 4;
     private static final int STATUS_UPDATES_PER_TIMEOUT = 20;
-    /** The first election waits up to this long for all nodes. Aeron requires a multiple of the heartbeat timeout. */
-    private static final int STARTUP_TIMEOUTS = 10;
 
     private static final int SEGMENT_BYTES = 16 << 20;
     private static final int FSYNC_DATA = 1;
 
     private final Deque<AutoCloseable> components = new ArrayDeque<>();
     private final ErrorHandler errors;
+    private final AgentInvoker consensusModule;
+    private final ElectionTimers timers;
     private volatile boolean isTerminated; // written by Aeron's threads
 
-    AeronClusterNode(final ClusterContext context, final StateMachine stateMachine, final Path directory) {
+    AeronClusterNode(
+            final ClusterContext context,
+            final StateMachine stateMachine,
+            final Path directory,
+            final boolean isRestart) {
         this.errors = context.nodeContext().errors();
         final File archiveDirectory = directory.resolve("archive").toFile();
         final File clusterDirectory = directory.resolve("cluster").toFile();
@@ -63,11 +68,7 @@ final class AeronClusterNode implements ClusterServer {
                     .controlRequestChannel(archive.localControlChannel())
                     .controlResponseChannel(archive.localControlChannel());
             components.push(Archive.launch(archive));
-            components.push(ConsensusModule.launch(consensusContext(context)
-                    .aeronDirectoryName(driver.directoryName())
-                    .clusterDir(clusterDirectory)
-                    .archiveContext(localArchive.clone())
-                    .fileSyncLevel(syncLevel)));
+            // The launch of the consensus module blocks until the service has started.
             components.push(ClusteredServiceContainer.launch(new ClusteredServiceContainer.Context()
                     .aeronDirectoryName(driver.directoryName())
                     .clusterDir(clusterDirectory)
@@ -76,6 +77,18 @@ final class AeronClusterNode implements ClusterServer {
                     .errorHandler(errors)
                     .terminationHook(() -> isTerminated = true)
                     .clusteredService(new StateMachineService(stateMachine))));
+            final ConsensusModule.Context consensus = consensusContext(context)
+                    .aeronDirectoryName(driver.directoryName())
+                    .clusterDir(clusterDirectory)
+                    .archiveContext(localArchive.clone())
+                    .fileSyncLevel(syncLevel);
+            this.timers = new ElectionTimers(consensus, context.config().electionTimeoutNs());
+            final ConsensusModule module = ConsensusModule.launch(consensus);
+            components.push(module);
+            this.consensusModule = module.conductorAgentInvoker();
+            if (!isRestart) {
+                timers.beginFirstElection();
+            }
         } catch (final RuntimeException e) {
             CloseHelper.quietCloseAll(components);
             throw e;
@@ -109,11 +122,9 @@ final class AeronClusterNode implements ClusterServer {
                 .logChannel("aeron:udp?term-length=4m")
                 .replicationChannel(ClusterDriver.ephemeralChannel(context))
                 .idleStrategySupplier(context.idleMode()::newStrategy)
-                .leaderHeartbeatTimeoutNs(timeoutNs)
+                .useAgentInvoker(true)
                 .leaderHeartbeatIntervalNs(timeoutNs / HEARTBEATS_PER_TIMEOUT)
-                .electionTimeoutNs(timeoutNs / VOTING_ROUNDS_PER_TIMEOUT)
                 .electionStatusIntervalNs(timeoutNs / STATUS_UPDATES_PER_TIMEOUT)
-                .startupCanvassTimeoutNs(STARTUP_TIMEOUTS * timeoutNs)
                 .errorHandler(errors)
                 .terminationHook(() -> isTerminated = true);
     }
@@ -137,14 +148,13 @@ final class AeronClusterNode implements ClusterServer {
         }
     }
 
-    /** Sleeps, because Aeron's threads do all the work. */
     @Override
     public int poll() {
-        if (isTerminated) {
+        if (isTerminated || consensusModule.isClosed()) {
             throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "Aeron Cluster has terminated this node");
         }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        return 1;
+        timers.update();
+        return consensusModule.invoke();
     }
 
     @Override

@@ -60,7 +60,7 @@ public final class AeronClusterProtocol implements ClusterProtocol {
             final StateMachine stateMachine,
             final Path directory,
             final boolean isRestart) {
-        return new AeronClusterNode(context, stateMachine, directory);
+        return new AeronClusterNode(context, stateMachine, directory, isRestart);
     }
 
     @Override
