@@ -19,10 +19,6 @@ public abstract class ClusterBenchmark extends BaseBenchmark {
     @Param("3")
     public String nodes;
 
-    /** The idle strategy of the client and the nodes: sleep, backoff, yield, or spin if every thread has a CPU. */
-    @Param("sleep")
-    public String idle;
-
     /** The length of each command in bytes. */
     @Param("256")
     public int messageBytes;

@@ -47,8 +47,6 @@ public final class ClusterFixture implements AutoCloseable {
 
     private static final int SETTLE_ELECTION_TIMEOUTS = 10;
     private static final int CATCH_UP_FACTOR = 3;
-    /** The poller, and the conductor, sender and receiver of a media driver. */
-    private static final int THREADS_WITH_DRIVER = 4;
 
     private static final long STALE_READ_CLIENT_ID = KeyValueStore.LOAD_CLIENT_ID + 1;
 
@@ -255,14 +253,15 @@ public final class ClusterFixture implements AutoCloseable {
         if (setup.idleMode() != IdleMode.SPIN && !"spin".equals(options.get("driverIdle"))) {
             return;
         }
-        final int threadsPerProcess =
-                cluster.transport().transport().wireProtocol() == WireProtocol.AERON ? THREADS_WITH_DRIVER : 1;
+        final int threadsPerProcess = cluster.transport().transport().wireProtocol() == WireProtocol.AERON
+                ? ClusterIdle.THREADS_WITH_DRIVER
+                : 1;
         for (int nodeId = 0; nodeId < offers.size(); nodeId++) {
             final int threadCount =
                     placement.processCountOnHostOf(nodeId) * threadsPerProcess + (link().isPresent() ? 1 : 0);
             if (threadCount > offers.get(nodeId).cpuCount()) {
                 throw TransportException.badRequest("spinning needs " + threadCount + " CPUs on the host of node "
-                        + nodeId + ", which has " + offers.get(nodeId).cpuCount() + ": use idle=sleep, or --hosts");
+                        + nodeId + ", which has " + offers.get(nodeId).cpuCount() + ": use idle=yield, or --hosts");
             }
         }
     }

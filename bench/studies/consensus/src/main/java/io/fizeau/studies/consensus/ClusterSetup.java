@@ -33,10 +33,13 @@ public record ClusterSetup(String spec, ClusterConfig config, IdleMode idleMode)
      * @throws TransportException if a value is invalid.
      */
     public static ClusterSetup parse(final List<String> arguments) {
+        final ClusterConfig config =
+                ClusterConfig.parse(arguments.get(1), arguments.get(2), arguments.get(3), arguments.get(4));
+        final String idle = arguments.get(5);
         return new ClusterSetup(
                 arguments.get(0),
-                ClusterConfig.parse(arguments.get(1), arguments.get(2), arguments.get(3), arguments.get(4)),
-                IDLE.parse(arguments.get(5)));
+                config,
+                idle.equals(ClusterIdle.AUTO) ? ClusterIdle.onThisHost(config.nodeCount()) : IDLE.parse(idle));
     }
 
     /** Returns the values from which {@link #parse} creates an equal setup. */

@@ -33,6 +33,10 @@ public class ConsensusBenchmark extends ClusterBenchmark {
     @Param("off")
     public String fsync;
 
+    /** The idle strategy of the client and the nodes: auto, sleep, backoff, yield, or spin if every thread has a CPU. */
+    @Param(ClusterIdle.AUTO)
+    public String idle;
+
     /** The ID of the leader, from 0. On unequal links, the commit latency depends on it. */
     @Param("0")
     public String leader;

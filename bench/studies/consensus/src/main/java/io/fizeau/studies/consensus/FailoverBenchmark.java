@@ -32,6 +32,10 @@ public class FailoverBenchmark extends ClusterBenchmark {
     @Param("on")
     public String fsync;
 
+    /** The idle strategy of the client and the nodes. Sleeping leaves the CPUs to a node that restarts. */
+    @Param("sleep")
+    public String idle;
+
     /**
      * The fault: leader-killed, leader-paused, follower-killed, majority-killed or disks-full; or one of the partitions
      * leader-isolated, leader-inbound-cut, follower-inbound-cut and partial-partition.

@@ -2,10 +2,13 @@ package io.fizeau.studies.consensus;
 
 import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
+import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.coordinator.cli.DryRun;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.core.cluster.ClusterProtocol;
+import io.fizeau.core.host.Cgroups;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Layer;
 import io.fizeau.results.metric.RowMetrics;
@@ -28,7 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -48,13 +50,12 @@ class ClusterSuitesIT {
                 Files.createDirectories(home.resolve("lib/plugins")).resolve("aeron-cluster"), PLUGIN.toRealPath());
     }
 
-    /** The specs and their election timeout in ms. A cold JVM can pause for 200 ms, which disturbs Aeron's first election. */
-    static Stream<Arguments> allProtocols() {
+    static Stream<String> allProtocols() {
         return Stream.concat(
                 Transports.installed().layers().values().stream()
                         .filter(ClusterProtocol.class::isInstance)
-                        .map(protocol -> Arguments.of("udp+" + protocol.name(), 200)),
-                Stream.of(Arguments.of("aeron-udp+aeron-cluster", 1_000)));
+                        .map(protocol -> "udp+" + protocol.name()),
+                Stream.of("aeron-udp+aeron-cluster"));
     }
 
     private List<Row> run(String arguments) throws IOException, InterruptedException {
@@ -80,7 +81,8 @@ class ClusterSuitesIT {
 
     @ParameterizedTest
     @MethodSource("allProtocols")
-    void shouldFailOverAndRestartTheLeader(String spec, int electionTimeoutMs) throws Exception {
+    void shouldFailOverAndRestartTheLeader(String spec) throws Exception {
+        int electionTimeoutMs = 200;
         List<Row> rows = run("--suites failover --transports " + spec + ONE_FAULT + " -p fault=leader-killed"
                 + " -p electionTimeout=" + electionTimeoutMs + "ms -p faultTime=" + (2_000 + 2 * electionTimeoutMs)
                 + "ms");
@@ -161,6 +163,21 @@ class ClusterSuitesIT {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(1);
             assertThat(fizeau.out()).containsIgnoringWhitespaces("invalid: not linearizable", "an older version");
         }
+    }
+
+    @Test
+    void shouldNotSleepDuringACommitByDefault() throws Exception {
+        Map<String, Double> medians = run("--suites ConsensusBenchmark.commit --transports tcp-nio+raft"
+                        + " -- -i 1 -r 500ms -p idle=auto,sleep")
+                .stream()
+                .collect(Collectors.toMap(row -> row.key().params().get("idle"), row -> value(row, Metrics.P50)));
+
+        assumingThat(
+                Cgroups.ofThisProcess().quotaCpus() >= CpuAffinity.allowed().size(),
+                () -> assertThat(medians)
+                        .hasEntrySatisfying(
+                                "sleep",
+                                sleepNs -> assertThat(medians.get("auto")).isLessThan(sleepNs / 2)));
     }
 
     @Test
