@@ -79,7 +79,6 @@ final class MicroRaftReplica implements Replica {
                         .setLeaderHeartbeatPeriodSecs(HEARTBEAT_PERIOD_SECONDS)
                         .setLeaderElectionTimeoutMillis(VOTING_ROUND_MS)
                         .setMaxPendingLogEntryCount(settings.window())
-                        .setAppendEntriesRequestBatchSize(settings.window())
                         .setCommitCountToTakeSnapshot(COMMITS_BEFORE_SNAPSHOT)
                         .build())
                 .setExecutor(executor)
