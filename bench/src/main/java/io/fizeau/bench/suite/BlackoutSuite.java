@@ -41,7 +41,8 @@ final class BlackoutSuite extends Suite {
                 .primary(RECOVERY_TIME, FIRST_DELIVERY)
                 .table(
                         "Blackout: times are measured from the end of the blackout; recovery: until the last delayed message of the backlog has arrived.",
-                        SuiteColumn.of("retransmits", Metrics.RETRANSMISSIONS))
+                        SuiteColumn.of("retransmits", Metrics.RETRANSMISSIONS),
+                        SuiteColumn.of("NAKs answered", Metrics.ANSWERED_NAKS))
                 .build());
     }
 

@@ -28,6 +28,7 @@ public final class TransportSuites implements SuiteProvider {
 
     private static final SuiteColumn BATCH = SuiteColumn.of("batch", Metrics.BATCH_SIZE);
     private static final SuiteColumn RETRANSMISSIONS = SuiteColumn.of("retransmits", Metrics.RETRANSMISSIONS);
+    private static final SuiteColumn ANSWERED_NAKS = SuiteColumn.of("NAKs answered", Metrics.ANSWERED_NAKS);
 
     /** Each random loss starts an epoch of the congestion window. The mean of this many epochs is within about 10%. */
     private static final int MEASURED_LOSSES = 30;
@@ -51,7 +52,8 @@ public final class TransportSuites implements SuiteProvider {
                             "Round trip: a closed loop with one request in flight.",
                             SuiteColumn.CPU,
                             SuiteColumn.ALLOCATION,
-                            RETRANSMISSIONS)
+                            RETRANSMISSIONS,
+                            ANSWERED_NAKS)
                     .build());
 
     /** Messages on a schedule; latency is measured from the intended send time. */
@@ -72,7 +74,8 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.of(Metrics.MEASURED_TIME),
                             SuiteColumn.of("lag", Metrics.SCHEDULE_LAG),
                             SuiteColumn.of(Metrics.MISSING),
-                            RETRANSMISSIONS)
+                            RETRANSMISSIONS,
+                            ANSWERED_NAKS)
                     .build());
 
     /** One planted loss at a time. */
@@ -110,6 +113,7 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.of("/model", Metrics.MODEL_RATIO),
                             SuiteColumn.of("wire", Metrics.WIRE_BYTES),
                             RETRANSMISSIONS,
+                            ANSWERED_NAKS,
                             SuiteColumn.of("spurious", Metrics.SPURIOUS_RETRANSMISSIONS))
                     .build()) {
                 @Override

@@ -60,12 +60,12 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
                 NO_EXTENSION);
 
         assertThat(linkLosses()).isPositive();
-        assertThat(rows.get("aeron.client:retransmits") + rows.get("aeron.server:retransmits"))
+        assertThat(rows.get("aeron.client:naksAnswered") + rows.get("aeron.server:naksAnswered"))
                 .isPositive();
         assertThat(rows.get("aeron.client:naksSent") + rows.get("aeron.server:naksSent"))
                 .isPositive();
         assertThat(rows).containsKeys("service:p50");
-        assertThat(rows).doesNotContainKey("tcp:RetransSegs");
+        assertThat(rows).containsKey("naksAnswered").doesNotContainKeys("tcp:RetransSegs", "retransmissions");
         assertThat(note("clientSettings")).contains("windowBytes=131072");
         assertThat(note("serverSettings")).contains("windowBytes=131072");
     }

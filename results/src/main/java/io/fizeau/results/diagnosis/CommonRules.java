@@ -128,7 +128,8 @@ final class CommonRules {
         final Counter most = Collections.max(places.keySet(), Comparator.comparingDouble(row::sum));
         return places.get(most) + " drops " + NumberFormats.count(1000 * row.sum(most)) + " packets per 1000 messages"
                 + (row.get(RETRANSMISSIONS) > 0
-                        ? ", with " + NumberFormats.count(1000 * row.get(RETRANSMISSIONS)) + " retransmissions"
+                        ? ", with " + NumberFormats.count(1000 * row.get(RETRANSMISSIONS))
+                                + (row.get(Counter.ANSWERED_NAKS) > 0 ? " answered NAKs" : " retransmissions")
                         : "");
     }
 }

@@ -59,6 +59,8 @@ public enum Counter {
     PACKETS("wire:packets.norm", "#/op"),
     /** The retransmissions that the protocol reports. */
     RETRANSMISSIONS("wire:retransmissions.norm", "#/op"),
+    /** The NAKs for which Aeron retransmitted one or more packets. */
+    ANSWERED_NAKS("wire:naksAnswered.norm", "#/op"),
     /** The datagrams that found a receive buffer full. */
     SOCKET_DROPS("socket:drops.norm", "#/op"),
     /** The bytes in the server's TCP socket at the end of the measurement. */

@@ -41,6 +41,10 @@ record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
         counters.compute(
                 Counter.WAKE_UPS,
                 (counter, value) -> value == null || value.isNaN() ? counters.get(Counter.CONTEXT_SWITCHES) : value);
+        // The rules only ask whether anything was retransmitted, which answered NAKs show too.
+        counters.compute(
+                Counter.RETRANSMISSIONS,
+                (counter, value) -> value == null || value.isNaN() ? counters.get(Counter.ANSWERED_NAKS) : value);
         final Load load = load(row, suite);
         counters.put(
                 Counter.CORE_TO_CORE,

@@ -158,6 +158,7 @@ public final class JmhReader {
             budget.reserve(METRIC_BYTES + label.length());
             metrics.put(JmhResult.normalizeLabel(label), readMetric(json, false));
         }
+        AeronNakLabels.correct(metrics);
     }
 
     private JmhMetric readMetric(final JsonParser json, final boolean isPrimary) throws IOException {

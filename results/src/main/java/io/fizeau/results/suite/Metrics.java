@@ -69,6 +69,9 @@ public final class Metrics {
     /** The TCP segments, datagrams or Aeron frames that client and server retransmitted over a link or between hosts. */
     public static final Metric RETRANSMISSIONS = descriptive("retransmissions", "#");
 
+    /** The NAKs for which Aeron retransmitted one or more packets. Its {@link #RETRANSMISSIONS} are unknown. */
+    public static final Metric ANSWERED_NAKS = descriptive("naksAnswered", "#");
+
     /** The {@link #RETRANSMISSIONS} that the receiver did not need. */
     public static final Metric SPURIOUS_RETRANSMISSIONS = descriptive("retransmissions:spurious", "#");
 

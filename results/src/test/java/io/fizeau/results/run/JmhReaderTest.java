@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fizeau.results.diagnosis.Counter;
+import io.fizeau.results.suite.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +67,27 @@ class JmhReaderTest {
                 [{"benchmark": "a.B.c", "mode": "thrpt", "primaryMetric": {"score": 1, "scoreUnit": "ops/s", "rawData": [[1]]},
                   "secondaryMetrics": {"\\u00b7gc.count": {"score": 2, "scoreUnit": "counts", "rawData": [[2]]}}}]""");
         assertThat(result.secondary("gc.count").orElseThrow().score()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldNotTakeStoredCountsOfAnsweredNaksForPackets() throws IOException {
+        final String json = """
+                [{"benchmark": "a.B.c", "mode": "thrpt", "primaryMetric": {"score": 1, "scoreUnit": "ops/s", "rawData": [[1]]},
+                  "secondaryMetrics": {"COUNTER": {"score": 2, "scoreUnit": "#", "rawData": [[2]]},
+                    "retransmissions": {"score": 3, "scoreUnit": "#", "rawData": [[3]]},
+                    "wire:retransmissions.norm": {"score": 0.3, "scoreUnit": "#/op", "rawData": [[0.3]]},
+                    "network:drops.norm": {"score": 0.3, "scoreUnit": "#/op", "rawData": [[0.3]]}}}]""";
+
+        assertThat(read(json.replace("COUNTER", "aeron.server:retransmits")).secondary())
+                .containsOnlyKeys(
+                        "aeron.server:naksAnswered",
+                        Metrics.ANSWERED_NAKS.id(),
+                        Counter.ANSWERED_NAKS.metric().id());
+        assertThat(read(json.replace("COUNTER", "tcp:RetransSegs")).secondary())
+                .containsKeys(
+                        Metrics.RETRANSMISSIONS.id(),
+                        Counter.RETRANSMISSIONS.metric().id(),
+                        Counter.NETWORK_DROPS.metric().id());
     }
 
     private JmhResult read(final String json) throws IOException {

@@ -27,7 +27,8 @@ public final class AeronDriverCounters {
             Map.entry(AeronCounters.SYSTEM_COUNTER_ID_BYTES_RECEIVED, "bytesReceived"),
             Map.entry(AeronCounters.SYSTEM_COUNTER_ID_NAK_MESSAGES_SENT, "naksSent"),
             Map.entry(AeronCounters.SYSTEM_COUNTER_ID_NAK_MESSAGES_RECEIVED, "naksReceived"),
-            Map.entry(AeronCounters.SYSTEM_COUNTER_ID_RETRANSMITS_SENT, "retransmits"),
+            // Aeron calls it "retransmits sent", but counts a NAK once, however many packets its range has.
+            Map.entry(AeronCounters.SYSTEM_COUNTER_ID_RETRANSMITS_SENT, "naksAnswered"),
             Map.entry(AeronCounters.SYSTEM_COUNTER_ID_RETRANSMITTED_BYTES, "retransmittedBytes"),
             Map.entry(AeronCounters.SYSTEM_COUNTER_ID_RETRANSMIT_OVERFLOW, "retransmitOverflows"),
             Map.entry(AeronCounters.SYSTEM_COUNTER_ID_STATUS_MESSAGES_SENT, "statusMessagesSent"),

@@ -7,9 +7,10 @@ import java.util.List;
  * The protocol counters of one iteration. Unknown values are NaN.
  *
  * @param metrics all counters as metrics.
- * @param retransmissions the TCP segments or Aeron frames that client and server retransmitted.
+ * @param retransmissions the segments or packets that client and server retransmitted.
  * @param spuriousRetransmissions the spurious retransmissions, as reported by the receiver (D-SACK for TCP).
  * @param naks the NAKs that the client sent.
+ * @param answeredNaks the NAKs for which an Aeron sender of either side retransmitted one or more packets.
  * @param wireBytes the IP bytes that the network devices transmitted in both directions.
  * @param packets the packets that carried them.
  * @param socketDrops the datagrams that found a receive buffer full.
@@ -21,6 +22,7 @@ public record ProtocolCounts(
         double retransmissions,
         double spuriousRetransmissions,
         double naks,
+        double answeredNaks,
         double wireBytes,
         double packets,
         double socketDrops,

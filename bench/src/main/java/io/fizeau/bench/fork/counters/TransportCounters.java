@@ -189,7 +189,7 @@ public final class TransportCounters implements AutoCloseable {
 
         final double retransmissions = switch (protocol()) {
             case TCP -> tcpRetransmissions(sockets, serverSockets, serverHost);
-            case AERON -> ofBothDrivers(client, server, "retransmits");
+            case AERON -> Double.NaN; // its driver counts no retransmitted packets
             case UDP, OTHER -> client.get("retransmitted") + server.get("retransmitted");
         };
         return new ProtocolCounts(
@@ -199,6 +199,7 @@ public final class TransportCounters implements AutoCloseable {
                         ? tcpEvents(KernelTcpCounters.SPURIOUS_RETRANSMISSIONS, serverHost, retransmissions)
                         : client.get("spurious") + server.get("spurious"),
                 client.get("naksSent"),
+                ofBothDrivers(client, server, "naksAnswered"),
                 wireBytes,
                 sent.isAvailable() ? sent.get(NamespaceCounters.PACKETS) : onWire(namespace.sentPackets()),
                 protocol().usesDatagrams()

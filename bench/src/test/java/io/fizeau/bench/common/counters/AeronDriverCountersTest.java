@@ -24,7 +24,7 @@ class AeronDriverCountersTest {
         counters.setCounterValue(other, 9);
 
         assertThat(AeronDriverCounters.selectCounters(counters))
-                .containsExactlyInAnyOrderEntriesOf(Map.of("naksSent", 3L, "retransmits", 5L));
+                .containsExactlyInAnyOrderEntriesOf(Map.of("naksSent", 3L, "naksAnswered", 5L));
     }
 
     @Test

@@ -60,13 +60,14 @@ class HostCountersIT {
                             || !tcp.note(Notes.WAITS.server()).equals("spin"));
 
             ForkResult aeron = forks.get("aeron-udp");
-            assertThat(ForkMetrics.count(aeron, Metrics.RETRANSMISSIONS.id()))
+            assertThat(ForkMetrics.count(aeron, Metrics.ANSWERED_NAKS.id()))
                     .isPositive()
-                    .isEqualTo(ForkMetrics.count(aeron, "aeron.server:retransmits")
-                            + ForkMetrics.count(aeron, "aeron.client:retransmits"));
+                    .isEqualTo(ForkMetrics.count(aeron, "aeron.server:naksAnswered")
+                            + ForkMetrics.count(aeron, "aeron.client:naksAnswered"));
             assertThat(ForkMetrics.secondary(
                             aeron, Counter.SOCKET_DROPS.metric().id()))
                     .isNotNaN();
+            assertThat(aeron.secondary(Counter.NETWORK_DROPS.metric().id())).isEmpty();
         }
     }
 
