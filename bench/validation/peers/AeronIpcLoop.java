@@ -6,17 +6,15 @@ import io.aeron.Image;
 import io.aeron.ImageFragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.FragmentHandler;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** Aeron over shared memory, with Fizeau's settings. The server's process runs the media driver. */
+/** Aeron over shared memory, with Aeron's defaults. The server's process runs the media driver. */
 final class AeronIpcLoop {
     private static final int BATCH = Side.IS_ROUND_TRIP ? 1 : Math.max(1, 4096 / Side.BYTES);
     private static final int POLL_LIMIT = 256;
@@ -48,11 +46,7 @@ final class AeronIpcLoop {
 
     public static void main(String[] args) throws Exception {
         if (Side.IS_SERVER) {
-            MediaDriver.launch(new MediaDriver.Context()
-                    .threadingMode(ThreadingMode.SHARED)
-                    .sharedIdleStrategy(new BackoffIdleStrategy(100, 10, 1_000, 1_000_000))
-                    .ipcMtuLength(65_504)
-                    .ipcTermBufferLength(Side.IS_ROUND_TRIP ? 1 << 20 : 16 << 20));
+            MediaDriver.launch();
         }
         Side.run(Thread::new, () -> {
             Side.pin();

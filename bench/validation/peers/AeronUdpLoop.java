@@ -15,7 +15,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Aeron over UDP, with each side's media driver in invoker mode. System properties configure the drivers. */
+/**
+ * Aeron over UDP, with Aeron's defaults except for the threading mode. Each side's media driver runs in invoker mode, because
+ * dedicated threads would need six CPUs.
+ */
 final class AeronUdpLoop {
     private static final String CHANNEL = "aeron:udp?endpoint=127.0.0.1:";
     private static final int BATCH = Side.messagesPerBatch(BitUtil.align(32 + Side.BYTES, 32));
