@@ -2,6 +2,7 @@ package io.fizeau.transports.aeron;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.ThreadingMode;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
@@ -29,6 +30,11 @@ public final class AeronIpc extends AeronTransport {
 
     // IPC has no receiver window or socket buffers, but the driver configuration needs valid values.
     private static final int PLACEHOLDER_BUFFER_BYTES = 128 << 10;
+
+    /** Messages up to this length fill a term so slowly that a shorter one suffices, which takes less time to pre-touch. */
+    private static final int SMALL_MESSAGE_BYTES = 64;
+
+    private static final int SMALL_MESSAGE_TERM_BYTES = 16 << 20;
 
     /** Creates the transport. Called by the service loader. */
     public AeronIpc() {
@@ -61,6 +67,13 @@ public final class AeronIpc extends AeronTransport {
         return resolveDriver(settings, ThreadingMode.SHARED)
                 .withDefault(
                         MTU, Math.min(MAX_MTU_BYTES, settings.get(TERM_LENGTH) / DriverConfig.TERM_TO_MESSAGE_RATIO));
+    }
+
+    @Override
+    int preferredTermBytes(final int messageBytes) {
+        return messageBytes <= SMALL_MESSAGE_BYTES
+                ? SMALL_MESSAGE_TERM_BYTES
+                : Configuration.TERM_BUFFER_IPC_LENGTH_DEFAULT;
     }
 
     @Override

@@ -46,7 +46,8 @@ abstract class AeronTransport extends BaseTransport {
             1 << 20,
             1 << 16,
             1 << 30,
-            "term length: a connection has three terms per direction, and a message is at most an eighth of a term");
+            "term length: a connection has three terms per direction, and a message is at most an eighth of a term; unless set"
+                    + " explicitly, a run raises it for few connections and for long messages");
     static final Option<Duration> LIVENESS =
             StandardOptions.liveness(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(60));
 
@@ -68,6 +69,14 @@ abstract class AeronTransport extends BaseTransport {
     /** Returns the channels of the selected group send, or throws {@link TransportException} if its options conflict. */
     abstract Optional<GroupChannels> groupChannels(Settings settings);
 
+    /** Returns the term length at which a single connection is as fast as with Aeron's default. */
+    abstract int preferredTermBytes(int messageBytes);
+
+    /** Returns the log buffers of both ends of a connection: over UDP, a publication and an image in each direction. */
+    final int logsPerConnection() {
+        return medium.sharesServerDriver() ? 2 : 4;
+    }
+
     @Override
     public GroupSupport groupSupport(final Settings settings) {
         return groupChannels(settings).isPresent() ? GroupSupport.ANY_NETWORK : GroupSupport.NONE;
@@ -78,10 +87,10 @@ abstract class AeronTransport extends BaseTransport {
         final long logBytes = LogBufferSpace.logBufferBytes(resolve(settings).get(TERM_LENGTH));
         final boolean isGroup = groupChannels(settings).isPresent();
         if (medium.sharesServerDriver()) {
-            return isGroup ? 0 : 2 * logBytes;
+            return isGroup ? 0 : logsPerConnection() * logBytes;
         }
-        // A connection has a publication and an image in each direction. A group's receiver has only an image.
-        return EmbeddedDriver.FIXED_OVERHEAD_BYTES + (isGroup ? 1 : 4) * logBytes;
+        // A group's receiver has only an image.
+        return EmbeddedDriver.FIXED_OVERHEAD_BYTES + (isGroup ? 1 : logsPerConnection()) * logBytes;
     }
 
     /**

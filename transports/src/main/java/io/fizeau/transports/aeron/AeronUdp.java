@@ -2,6 +2,7 @@ package io.fizeau.transports.aeron;
 
 import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
+import io.aeron.driver.Configuration;
 import io.aeron.driver.ThreadingMode;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
@@ -190,8 +191,24 @@ public final class AeronUdp extends AeronTransport {
                         "term-length",
                         TERM_LENGTH),
                 Set.of("alias", "linger", "max-resend", "nak-delay", "pub-wnd", "sparse"));
+        rejectIgnoredParameters(settings);
         final Settings sized = resolveWindow(resolveDriver(settings, ThreadingMode.INVOKER));
         return resolveMtu(settings.isExplicit(WINDOW) ? sized : resolveStatusBytes(sized));
+    }
+
+    /** See {@code RetransmitHandler} and {@code DriverConductor.resolveDelayGenerator} in Aeron. */
+    private static void rejectIgnoredParameters(final Settings settings) {
+        final String parameters = settings.get(ChannelParameters.OPTION);
+        final boolean isGroup = settings.get(GROUP) != AeronGroupMode.NONE;
+        if (!isGroup && ChannelParameters.value(parameters, "max-resend").isPresent()) {
+            throw TransportException.badRequest("channel parameter max-resend needs group=mdc or group=multicast,"
+                    + " because Aeron's unicast sender always handles one NAK at a time: remove it");
+        }
+        if (isGroup && ChannelParameters.value(parameters, "nak-delay").isPresent()) {
+            throw TransportException.badRequest("channel parameter nak-delay cannot be combined with group,"
+                    + " whose receivers use a random delay: limit that with the system property "
+                    + Configuration.NAK_MULTICAST_MAX_BACKOFF_PROP_NAME);
+        }
     }
 
     /** A receiver reports its position after each quarter of the window. A tight window cannot spare that quarter. */
@@ -254,6 +271,11 @@ public final class AeronUdp extends AeronTransport {
                 Math.min(settings.get(WINDOW) / 2, settings.get(TERM_LENGTH) / DriverConfig.TERM_TO_MESSAGE_RATIO));
         final int mtuBytes = Math.min(batchBytes.getAsInt(), maxBytes);
         return settings.withDefault(MTU, mtuBytes - mtuBytes % DriverConfig.FRAME_HEADER_BYTES);
+    }
+
+    @Override
+    int preferredTermBytes(final int messageBytes) {
+        return Configuration.TERM_BUFFER_LENGTH_DEFAULT;
     }
 
     @Override

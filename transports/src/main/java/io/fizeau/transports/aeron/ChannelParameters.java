@@ -7,8 +7,10 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The user's Aeron channel URI parameters, which apply to every publication and subscription of a node. Stateless. */
 final class ChannelParameters {
@@ -57,6 +59,14 @@ final class ChannelParameters {
             }
         }
         return resolvedSettings.with(OPTION, String.join("|", remainingParameters.values()));
+    }
+
+    /** Returns the value of one of some parameters that are joined by {@code |}. */
+    static Optional<String> value(final String parameters, final String name) {
+        return Stream.of(parameters.split("\\|", -1))
+                .filter(parameter -> parameter.startsWith(name + '='))
+                .map(parameter -> parameter.substring(name.length() + 1))
+                .findFirst();
     }
 
     private static String requireValid(final String parameter) {

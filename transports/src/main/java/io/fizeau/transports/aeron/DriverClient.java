@@ -65,7 +65,7 @@ final class DriverClient {
         this.config = config;
         this.errorHandler = new DriverErrorHandler(context.errors(), directory, config);
         this.aeron = Aeron.connect(new Aeron.Context()
-                .preTouchMappedMemory(true)
+                .preTouchMappedMemory(!config.isSparse())
                 .aeronDirectoryName(directory.toString())
                 .clientName(context.name())
                 .useConductorAgentInvoker(true)

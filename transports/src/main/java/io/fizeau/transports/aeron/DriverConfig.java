@@ -1,5 +1,6 @@
 package io.fizeau.transports.aeron;
 
+import io.aeron.CommonContext;
 import io.aeron.driver.ThreadingMode;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.settings.IdleMode;
@@ -63,6 +64,13 @@ record DriverConfig(
     /** Returns whether the driver has no threads and must be invoked ({@link ThreadingMode#INVOKER}). */
     boolean isInvokerMode() {
         return threadingMode == ThreadingMode.INVOKER;
+    }
+
+    /** Returns whether the pages of a log buffer are allocated only when a message touches them. */
+    boolean isSparse() {
+        return ChannelParameters.value(channelParameters, CommonContext.SPARSE_PARAM_NAME)
+                .map("true"::equals)
+                .orElse(false);
     }
 
     /** Returns Aeron's max message length: one eighth of a term, up to 16 MiB. */

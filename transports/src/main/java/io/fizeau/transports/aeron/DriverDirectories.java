@@ -38,11 +38,6 @@ public final class DriverDirectories {
         return parent(SHARED_MEMORY_DIRECTORY.toFile().getTotalSpace(), SharedMemoryFallback.directory());
     }
 
-    /** Returns whether the file system of {@link #parent()} has at least 1 GiB, which a container's default does not. */
-    public static boolean hasAmpleSpace() {
-        return parent().toFile().getTotalSpace() >= MIN_SHARED_MEMORY_BYTES;
-    }
-
     /** Chooses the parent. The fallback is opt-in, because writeback to a disk can add to Aeron's latency. */
     static Path parent(final long sharedMemoryBytes, final @Nullable String fallback) {
         if (sharedMemoryBytes < MIN_SHARED_MEMORY_BYTES && fallback != null && !fallback.isEmpty()) {

@@ -50,6 +50,15 @@ class ChannelParametersIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"mdc", "multicast"})
+    void shouldAcceptMaxResendForAGroup(final String group) {
+        final ConfiguredTransport transport =
+                Transports.installed().resolve("aeron-udp?channel=max-resend=4&group=" + group);
+
+        assertThat(transport.effectiveSpec().transport().options()).containsEntry("channel", "max-resend=4");
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "aeron-udp?channel=nak-dealy=1ms",
@@ -57,6 +66,9 @@ class ChannelParametersIT {
                 "aeron-udp?channel=reliable=false",
                 "aeron-udp?channel=cc=bbr",
                 "aeron-udp?channel=linger",
+                "aeron-udp?channel=max-resend=4",
+                "aeron-udp?group=mdc&channel=nak-delay=1ms",
+                "aeron-udp?group=multicast&channel=alias=x|nak-delay=1ms",
                 "aeron-udp?mtu=4k&channel=mtu=8k",
                 "aeron-ipc?channel=cc=cubic"
             })

@@ -122,8 +122,8 @@ record HostDiagnostics(Map<String, String> host) {
                         isKnown("devShmFreeBytes") ? Math.round(freeMib) + " MiB free" : UNKNOWN,
                         "enough for few Aeron connections with short terms: "
                                 + (isContainer()
-                                        ? "start the container with --shm-size=1g"
-                                        : "sudo mount -o remount,size=1g /dev/shm")));
+                                        ? "start the container with --shm-size=4g"
+                                        : "sudo mount -o remount,size=4g /dev/shm")));
     }
 
     /** Checks the kernel's network settings. */

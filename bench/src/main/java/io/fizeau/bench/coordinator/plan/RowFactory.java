@@ -33,6 +33,7 @@ import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.TransportParameter;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.transports.aeron.LogBufferSizing;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.ImpairmentFeature;
 import io.fizeau.transports.multicast.MulticastOptions;
@@ -239,7 +240,8 @@ record RowFactory(
     /** Skips a default transport that cannot carry the largest message, and rejects one that the user selected. */
     private boolean fits(
             final SelectedBenchmark benchmark, final PlannedSizes sizes, final ConfiguredTransport transport) {
-        final int limitBytes = transport.guarantees().maxMessageBytes();
+        final int limitBytes =
+                maxMessageBytes(benchmark, transport, sizes.bounds().maxBytes());
         if (sizes.bounds().maxBytes() <= limitBytes) {
             return true;
         }
@@ -393,13 +395,10 @@ record RowFactory(
         final List<String> values = values(benchmark, param);
         return switch (param) {
             case Params.TRANSPORT -> List.of(transport.spec().text());
-            case Params.MESSAGE_BYTES -> {
-                final int maxBytes = transport.guarantees().maxMessageBytes();
-                yield values.stream()
-                        .filter(size -> Integer.parseInt(size) <= maxBytes
-                                || skip(transport, size + " B exceeds its max message size of " + maxBytes + " B"))
+            case Params.MESSAGE_BYTES ->
+                values.stream()
+                        .filter(size -> carries(benchmark, transport, Integer.parseInt(size)))
                         .toList();
-            }
             // A count that the user selected is rejected later, instead of being skipped.
             case Params.CONNECTIONS ->
                 request.isRemote() || benchmark.selection(param).isPresent()
@@ -409,6 +408,21 @@ record RowFactory(
                                 .toList();
             default -> values;
         };
+    }
+
+    private boolean carries(
+            final SelectedBenchmark benchmark, final ConfiguredTransport transport, final int messageBytes) {
+        final int maxBytes = maxMessageBytes(benchmark, transport, messageBytes);
+        return messageBytes <= maxBytes
+                || skip(transport, messageBytes + " B exceeds its max message size of " + maxBytes + " B");
+    }
+
+    /** A fork that starts one server lengthens Aeron's terms for a message. */
+    private int maxMessageBytes(
+            final SelectedBenchmark benchmark, final ConfiguredTransport transport, final int messageBytes) {
+        return request.server().isExternal() || benchmark.suite().topology() != Topology.CLIENT_SERVER
+                ? transport.guarantees().maxMessageBytes()
+                : LogBufferSizing.ofThisHost(false).maxMessageBytes(transport, messageBytes);
     }
 
     private boolean canOpen(final String connectionCount, final ConfiguredTransport transport) {

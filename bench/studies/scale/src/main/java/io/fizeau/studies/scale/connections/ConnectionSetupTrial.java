@@ -5,6 +5,7 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.Trial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.suite.Suite;
@@ -114,7 +115,9 @@ public final class ConnectionSetupTrial extends Trial {
             final TrialSettings settings, final int concurrentSetups, final IterationParams warmUp) {
         MultiConnectionParams.checkConnectionCount(
                 MultiConnectionParams.IN_FLIGHT, concurrentSetups, settings.server());
-        return open(settings, fixture -> new ConnectionSetupTrial(fixture, concurrentSetups, warmUp));
+        return open(
+                TrialTransport.forShortConnections(settings, concurrentSetups),
+                fixture -> new ConnectionSetupTrial(fixture, concurrentSetups, warmUp));
     }
 
     @Override

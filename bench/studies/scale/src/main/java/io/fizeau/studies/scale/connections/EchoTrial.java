@@ -5,6 +5,7 @@ import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.Trial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.fork.load.ClientContext;
 import io.fizeau.bench.fork.load.PhaseCounts;
 import io.fizeau.bench.jmh.IterationMetrics;
@@ -64,7 +65,8 @@ public final class EchoTrial extends Trial {
     public static EchoTrial open(final TrialSettings settings, final int connections, final int threadCount) {
         MultiConnectionParams.check(connections, threadCount, settings.server());
         return open(
-                settings.withClientCpu(MultiConnectionParams.clientCpu(settings.clientCpu(), threadCount)),
+                TrialTransport.withTerms(settings, connections)
+                        .withClientCpu(MultiConnectionParams.clientCpu(settings.clientCpu(), threadCount)),
                 fixture -> new EchoTrial(fixture, connections, threadCount));
     }
 

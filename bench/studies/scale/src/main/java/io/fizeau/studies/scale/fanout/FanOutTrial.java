@@ -4,6 +4,7 @@ import io.fizeau.bench.fork.fixture.AdaptiveWarmUp;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.Trial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.bench.protocol.MessageCheck;
@@ -88,8 +89,10 @@ public final class FanOutTrial extends Trial {
     static FanOutTrial open(final TrialSettings settings, final FanOutParams params, final double maxIterationSeconds) {
         MultiConnectionParams.checkConnectionCount(
                 MultiConnectionParams.SUBSCRIBERS, params.subscribers(), settings.server());
+        // The publisher has a connection too.
         return open(
-                settings, fixture -> new FanOutTrial(fixture, params, settings.messageBytes(), maxIterationSeconds));
+                TrialTransport.withTerms(settings, params.subscribers() + 1),
+                fixture -> new FanOutTrial(fixture, params, settings.messageBytes(), maxIterationSeconds));
     }
 
     @Override
