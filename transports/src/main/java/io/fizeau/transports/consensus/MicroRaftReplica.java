@@ -43,8 +43,8 @@ final class MicroRaftReplica implements Replica {
     private static final int HEARTBEAT_PERIOD_SECONDS = 2;
     /** The duration of a voting round, which must cover two fsyncs. */
     private static final int VOTING_ROUND_MS = 2_500;
-    /** The entries since the last snapshot are on the heap, so this many of the longest commands must fit. */
-    private static final int COMMITS_BEFORE_SNAPSHOT = 10_000;
+    /** The entries since the last snapshot are on the heap, which MicroRaft's own interval would exceed with long commands. */
+    private static final long MAX_BYTES_SINCE_SNAPSHOT = 128 << 20;
 
     private final ClusterNode node;
     private final double clockSpeed; // scaled time per real time
@@ -56,6 +56,7 @@ final class MicroRaftReplica implements Replica {
     private final long startNs;
 
     private long nowNs;
+    private long bytesSinceSnapshot;
     private boolean mayCampaign = true;
     private long leaderBallot = -1;
     private int leaderId = ReplicatedLog.NONE;
@@ -79,7 +80,6 @@ final class MicroRaftReplica implements Replica {
                         .setLeaderHeartbeatPeriodSecs(HEARTBEAT_PERIOD_SECONDS)
                         .setLeaderElectionTimeoutMillis(VOTING_ROUND_MS)
                         .setMaxPendingLogEntryCount(settings.window())
-                        .setCommitCountToTakeSnapshot(COMMITS_BEFORE_SNAPSHOT)
                         .build())
                 .setExecutor(executor)
                 .setTransport(new TransportAdapter())
@@ -129,6 +129,9 @@ final class MicroRaftReplica implements Replica {
     @Override
     public void onTick(final long timeNs) {
         nowNs = Math.max(nowNs, timeNs);
+        if (bytesSinceSnapshot > MAX_BYTES_SINCE_SNAPSHOT) {
+            final CompletableFuture<?> unused = raftNode.takeSnapshot(); // the next tick retries one that failed
+        }
         executor.run();
         endObsoletePreVote();
     }
@@ -233,6 +236,7 @@ final class MicroRaftReplica implements Replica {
         @Override
         public Object runOperation(final long commitIndex, final @Nullable Object operation) {
             if (operation instanceof byte[] bytes && bytes.length >= LogEntryRing.COMMAND_OFFSET) {
+                bytesSinceSnapshot += bytes.length;
                 final DirectBuffer entry = new UnsafeBuffer(bytes);
                 final long clientId = entry.getLong(0);
                 final long sequence = entry.getLong(Long.BYTES);
@@ -247,6 +251,7 @@ final class MicroRaftReplica implements Replica {
 
         @Override
         public void takeSnapshot(final long commitIndex, final Consumer<Object> chunks) {
+            bytesSinceSnapshot = 0;
             final ExpandableArrayBuffer state = new ExpandableArrayBuffer();
             codec.split(state, sessions.takeSnapshot(state)).forEach(chunks);
         }
@@ -256,6 +261,7 @@ final class MicroRaftReplica implements Replica {
             final DirectBuffer state =
                     MicroRaftCodec.join(chunks.stream().map(byte[].class::cast).toList());
             sessions.loadSnapshot(state, state.capacity());
+            bytesSinceSnapshot = 0;
         }
 
         @Override

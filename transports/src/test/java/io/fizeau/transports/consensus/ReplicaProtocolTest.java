@@ -61,7 +61,7 @@ class ReplicaProtocolTest {
         startCluster(tested);
         int follower = (leader() + 1) % NODES;
         kill(follower);
-        commit(12_000);
+        commit(52_000); // beyond the interval between the snapshots of MicroRaft
         start(follower);
         run(5 * TIMEOUT_NS);
         assertThat(counters[follower].snapshotCount).isPositive();
@@ -71,7 +71,7 @@ class ReplicaProtocolTest {
         run(10 * TIMEOUT_NS);
         commit(1);
 
-        assertThat(counters).allSatisfy(counter -> assertThat(counter.value).isEqualTo(12_001));
+        assertThat(counters).allSatisfy(counter -> assertThat(counter.value).isEqualTo(52_001));
     }
 
     @ParameterizedTest
