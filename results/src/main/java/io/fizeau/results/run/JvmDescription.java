@@ -36,8 +36,8 @@ public record JvmDescription(
 
     private static final Pattern NOTE = Pattern.compile("(\\S+) (?:unknown GC|(\\w+)) heap (\\d{1,9})m");
 
-    /** {@code --redact} can shorten a path to one that starts with a dot or a tilde. The network path is in the manifest. */
-    private static final Pattern HARNESS_PATH = Pattern.compile("-Dfizeau\\.([A-Za-z]+=[.~]?/|path=).*");
+    /** {@code --redact} can shorten a path to one that starts with a dot or a tilde. The network path and the server's host are in the manifest. */
+    private static final Pattern HARNESS_PATH = Pattern.compile("-Dfizeau\\.([A-Za-z]+=[.~]?/|path=|serverShm=).*");
 
     /** Copies the options. */
     public JvmDescription {

@@ -28,6 +28,11 @@ public record LogBufferSizing(long spaceBytes, boolean isOverEmulatedLink) {
         return new LogBufferSizing(DriverDirectories.parent().toFile().getTotalSpace(), isOverEmulatedLink);
     }
 
+    /** Returns a sizing that also fits the space of a peer's host, whose log buffers have the same length. */
+    public LogBufferSizing within(final long peerSpaceBytes) {
+        return new LogBufferSizing(Math.min(spaceBytes, peerSpaceBytes), isOverEmulatedLink);
+    }
+
     /** Returns the spec with {@code termLength}, or unchanged if {@link #termBytes} is empty. */
     public TransportSpec sizedSpec(
             final ConfiguredTransport transport, final int messageBytes, final int connectionCount) {
@@ -56,19 +61,19 @@ public record LogBufferSizing(long spaceBytes, boolean isOverEmulatedLink) {
      * message would spend most of its life on touching pages that it never uses.
      */
     public static TransportSpec withSparseFiles(final ConfiguredTransport transport) {
-        if (!(transport.transport() instanceof AeronTransport)) {
-            return transport.spec();
-        }
-        final String parameters = transport.settings().get(ChannelParameters.OPTION);
+        return transport.transport() instanceof AeronTransport ? withSparseFiles(transport.spec()) : transport.spec();
+    }
+
+    /** Returns the same for a spec of Aeron. */
+    public static TransportSpec withSparseFiles(final TransportSpec spec) {
+        final String option = ChannelParameters.OPTION.name();
+        final String parameters = spec.transport().options().getOrDefault(option, "");
         return ChannelParameters.value(parameters, CommonContext.SPARSE_PARAM_NAME)
                         .isPresent()
-                ? transport.spec()
-                : transport
-                        .spec()
-                        .with(
-                                ChannelParameters.OPTION.name(),
-                                (parameters.isEmpty() ? "" : parameters + '|') + CommonContext.SPARSE_PARAM_NAME
-                                        + "=true");
+                ? spec
+                : spec.with(
+                        option,
+                        (parameters.isEmpty() ? "" : parameters + '|') + CommonContext.SPARSE_PARAM_NAME + "=true");
     }
 
     /**

@@ -42,7 +42,7 @@ public record JvmCommand(String java, String classPath, String plugins, List<Str
      * output file.
      */
     private static final Pattern PER_PROCESS_OPTIONS = Pattern.compile(
-            "-Dfizeau\\.(notes|warmUpLimitMs|windowOffsetMs|round|heartbeat|path|plugins|home|terminal|columns)=.*|-Djmh\\..*"
+            "-Dfizeau\\.(notes|warmUpLimitMs|windowOffsetMs|round|heartbeat|path|serverShm|plugins|home|terminal|columns)=.*|-Djmh\\..*"
                     + "|-DcompilerBlackholesEnabled=.*|-XX:(CompileCommandFile|ArchiveClassesAtExit|LogFile)=.*"
                     + "|-XX:\\+(LogCompilation|PrintAssembly)|-agentlib:jdwp.*|-Xrunjdwp.*"
                     + "|-(agentpath:|XX:StartFlightRecording).*file(name)?=(?!.*%p).*");

@@ -36,6 +36,9 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** The property with the network path to a server on another host, in the syntax of {@code --path}. */
     public static final String PATH_PROPERTY = "fizeau.path";
 
+    /** The property with the free bytes in {@code /dev/shm} of the server's host, if that is another one. */
+    public static final String SERVER_SHM_PROPERTY = "fizeau.serverShm";
+
     /** The property with the path of the converted trace that a fork replays. */
     public static final String REPLAY_PROPERTY = "fizeau.replay";
 
@@ -72,6 +75,11 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** Returns the text of {@link #PATH_PROPERTY}; empty if the path is unknown or emulated. */
     public static Optional<String> networkPath() {
         return Optional.ofNullable(System.getProperty(PATH_PROPERTY));
+    }
+
+    /** Returns the value of {@link #SERVER_SHM_PROPERTY}, or the largest long if it is unknown. */
+    public static long serverShmBytes() {
+        return Long.getLong(SERVER_SHM_PROPERTY, Long.MAX_VALUE);
     }
 
     /** Returns the converted trace, or empty if the run replays none. */

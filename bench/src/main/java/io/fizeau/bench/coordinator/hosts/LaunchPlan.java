@@ -13,6 +13,7 @@ import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.settings.CommonOptions;
+import io.fizeau.transports.aeron.LogBufferSizing;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
 import java.util.HashSet;
@@ -41,7 +42,8 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
             CommonOptions.PATH_BYTES.name(),
             CommonOptions.PATH_QUEUE.name(),
             "connectTimeout",
-            "driverThreading");
+            "driverThreading",
+            "termLength");
 
     /**
      * Checks a request, including its JVM options, and returns its command.
@@ -95,7 +97,8 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
                 expectedSpec = expectedSpec.with(option, value);
             }
         }
-        return expectedSpec.equals(requestedSpec);
+        return expectedSpec.equals(requestedSpec)
+                || LogBufferSizing.withSparseFiles(expectedSpec).equals(requestedSpec);
     }
 
     private static String withoutZone(final String address) {

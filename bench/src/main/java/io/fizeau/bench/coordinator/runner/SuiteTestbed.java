@@ -107,6 +107,12 @@ final class SuiteTestbed implements Testbed {
         plan.experiment()
                 .get(PATH)
                 .ifPresent(path -> options.add("-D" + BenchProperties.PATH_PROPERTY + '=' + PathSyntax.format(path)));
+        plan.host().hostManifests().stream()
+                .skip(1)
+                .limit(1)
+                .map(manifest -> RemoteManifest.valueAt(manifest, "/host/devShmFreeBytes"))
+                .filter(bytes -> bytes.matches("\\d+"))
+                .forEach(bytes -> options.add("-D" + BenchProperties.SERVER_SHM_PROPERTY + '=' + bytes));
         return options;
     }
 

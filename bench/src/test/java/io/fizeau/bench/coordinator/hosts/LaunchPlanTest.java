@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.server.RemoteCommand;
 import io.fizeau.bench.server.ServerSettings;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
+import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.IdleMode;
+import io.fizeau.transports.aeron.LogBufferSizing;
 import io.fizeau.transports.link.LaunchRequest;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,6 +49,23 @@ class LaunchPlanTest extends LaunchRoleContract {
             assertThatThrownBy(() -> PLAN.command(request, host -> "/logs"))
                     .hasMessageContaining("rejected JVM option " + option);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aeron-udp", "aeron-udp?channel=alias=x"})
+    void shouldAcceptAeronWithTheLogBuffersOfALoad(String planned) {
+        LaunchPlan plan = new LaunchPlan(List.of(TransportSpec.parse(planned)), JVMS, ADDRESSES);
+        ConfiguredTransport transport = Transports.installed().resolve(planned);
+        TransportSpec sized = new LogBufferSizing(Long.MAX_VALUE, false).sizedSpec(transport, 1024, 1);
+        for (TransportSpec spec : List.of(sized, LogBufferSizing.withSparseFiles(sized))) {
+            LaunchRequest request = new LaunchRequest("SERVER", 1, spec.text(), parameters, JVM);
+
+            assertThat(((RemoteCommand.JavaMain) plan.command(request, host -> "/logs")).arguments())
+                    .contains(spec.text());
+        }
+        LaunchRequest other = new LaunchRequest(
+                "SERVER", 1, sized.with("channel", "linger=1s").text(), parameters, JVM);
+        assertThatThrownBy(() -> plan.command(other, host -> "/logs")).hasMessageContaining("rejected transport");
     }
 
     @Test
