@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * clock, with any origin. The stages are, in order: blackouts, planted loss, drop list, loss model, bottleneck, delay with
  * jitter, reordering, and finally duplication and corruption.
  *
- * <p>Random decisions are a function of seed, direction and packet index. Time-based bursts use the time since the
- * first packet instead of the index. Packets leave in FIFO order unless they are reordered. Memory is bounded, and
+ * <p>Random decisions are a function of seed, direction and packet index. Time-based bursts and jitter use the time since
+ * the first packet instead of the index. Packets leave in FIFO order unless they are reordered. Memory is bounded, and
  * there is no per-packet allocation.
  *
  * <p>Not thread-safe. A packet that exceeds the {@link PathLimits} is counted as overflow and causes no exception.
@@ -31,7 +31,7 @@ public final class ImpairedPath {
     private final BlackoutSchedule blackouts;
     private final @Nullable BottleneckQueue bottleneck;
     private final PacketDelayQueue queue;
-    private final long jitterStream;
+    private final DelayProcess delays;
     private final long reorderStream;
     private final long duplicateStream;
     private final long corruptStream;
@@ -70,7 +70,7 @@ public final class ImpairedPath {
         isHeldBack = new boolean[limits.packets()];
         releasesHeldBack = new boolean[limits.packets()];
         queue = new PacketDelayQueue(limits);
-        jitterStream = RandomStreams.stream(seed, RandomStreams.JITTER);
+        delays = new DelayProcess(impairment, seed);
         reorderStream = RandomStreams.stream(seed, RandomStreams.REORDER);
         duplicateStream = RandomStreams.stream(seed, RandomStreams.DUPLICATE);
         corruptStream = RandomStreams.stream(seed, RandomStreams.CORRUPT);
@@ -285,7 +285,7 @@ public final class ImpairedPath {
     }
 
     private void depart(final int slot, final long departureNs) {
-        final long releaseNs = departureNs + delayNs(indices[slot]);
+        final long releaseNs = departureNs + delays.delayNs(departureNs - firstPacketNs);
         if (releaseNs - lastReleaseNs > 0) {
             lastReleaseNs = releaseNs;
         }
@@ -305,13 +305,6 @@ public final class ImpairedPath {
             return true;
         }
         return false;
-    }
-
-    private long delayNs(final long index) {
-        final long jitterNs = impairment.jitterNs();
-        return jitterNs == 0
-                ? impairment.delayNs()
-                : impairment.delayNs() - jitterNs + RandomStreams.nextLong(2 * jitterNs + 1, jitterStream, index);
     }
 
     private void enqueue(final int slot, final int length, final long index) {

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Assumptions;
@@ -143,31 +145,41 @@ class ImpairedPathTest {
         assertThat(path.nextReleaseNs()).isEqualTo(Long.MAX_VALUE);
     }
 
-    @Test
-    void shouldDrawTheDelayUniformlyAndKeepTheOrder() {
-        final Simulation simulation = new Simulation("delay=5ms:jitter=2ms:seed=3");
-        final int count = 20_000;
-        double squares = 0;
+    @ParameterizedTest
+    @ValueSource(ints = {50, 500, 1_000, 5_000})
+    void shouldJitterAlikeAtEveryPacketRate(final int packetsPerSecond) {
+        checkJitter(10_000, 5_000, 42, 1_000 * MS / packetsPerSecond);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void shouldJitterAlikeOnDrawnLinks(final long seed) {
+        final SplittableRandom random = new SplittableRandom(seed);
+        final int delayUs = random.nextInt(100, 100_000);
+        final int jitterUs = random.nextInt(delayUs / 10, delayUs + 1);
+        checkJitter(delayUs, jitterUs, seed, Math.round(1_000.0 * jitterUs * Math.pow(10, random.nextDouble(-1.3, 1))));
+    }
+
+    /** Sends for 4,000 times the range of the delay, so that the mean is within about 1% of the jitter. */
+    private void checkJitter(final int delayUs, final int jitterUs, final long seed, final long intervalNs) {
+        final Simulation simulation = new Simulation("delay=" + delayUs + "us:jitter=" + jitterUs + "us:seed=" + seed);
+        final int count = (int) Math.max(4_000, 8_000_000L * jitterUs / intervalNs);
         for (int i = 0; i < count; i++) {
-            simulation.offer(i * (10 * MS), 10);
+            simulation.offer(i * intervalNs, 4);
         }
         simulation.finish();
-        for (int i = 0; i < count; i++) {
-            final double delayMs = (simulation.times.get(i) - i * (10 * MS)) / (double) MS;
-            assertThat(delayMs).isBetween(3.0, 7.0);
-            squares += (delayMs - 5) * (delayMs - 5);
+        final double[] deviations = IntStream.range(0, count)
+                .mapToDouble(i -> ((simulation.times.get(i) - i * intervalNs) / 1e3 - delayUs) / jitterUs)
+                .sorted()
+                .toArray();
+
+        assertThat(simulation.order).hasSize(count).isSorted();
+        assertThat(deviations[0]).isBetween(-1.0001, -0.98);
+        assertThat(deviations[count - 1]).isBetween(0.98, 1.0001);
+        assertThat(Arrays.stream(deviations).average().orElseThrow()).isCloseTo(0, within(0.03));
+        for (int decile = 1; decile < 10; decile++) {
+            assertThat(deviations[count * decile / 10]).isCloseTo(decile / 5.0 - 1, within(0.05));
         }
-        assertThat(meanIntendedDelayNs(simulation.path.counts())).isCloseTo(5 * MS, within(0.03 * MS));
-        assertThat(squares / count).as("variance of a uniform width of 4").isCloseTo(16 / 12.0, within(0.03));
-        final Simulation dense = new Simulation("delay=5ms:jitter=2ms:seed=3");
-        for (int i = 0; i < 2_000; i++) {
-            dense.offer(i * 1_000L, 10);
-        }
-        dense.finish();
-        assertThat(dense.order).hasSize(2_000).isSorted();
-        assertThat(dense.path.counts().maxDelayErrorNs())
-                .as("none is due before the one before it")
-                .isZero();
     }
 
     @ParameterizedTest
