@@ -11,7 +11,7 @@ public interface ForkLauncher {
      * Runs a row in one fork, without slices. Blocks until the fork has ended or has been killed at its time limit.
      *
      * @param index the fork's position in execution order, which names its files.
-     * @param round the zero-based round.
+     * @param round the zero-based round, among those in which the row takes part.
      * @return the outcome. A failed fork does not throw.
      */
     ForkOutcome run(PlannedRow row, int index, int round);

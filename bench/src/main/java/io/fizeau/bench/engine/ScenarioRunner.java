@@ -227,7 +227,7 @@ final class ScenarioRunner implements AutoCloseable {
         for (final PlannedRow row : rows) {
             if (needsControl(row) && !isStopped.getAsBoolean()) {
                 progress.onControlStart(row);
-                final ForkOutcome outcome = launcher(row).run(row, current.nextIndex(), current.round());
+                final ForkOutcome outcome = launcher(row).run(row, current.nextIndex(), ownRound(current, row));
                 writer.discardFork(current.nextIndex());
                 lone.put(row, outcome);
                 residentBytesByRow.put(row, Long.parseLong(outcome.notes().getOrDefault(Notes.RESIDENT_BYTES, "0")));
@@ -360,9 +360,15 @@ final class ScenarioRunner implements AutoCloseable {
         }
     }
 
+    /** Counts only the rounds in which a row takes part. What a fork alternates by round would otherwise repeat in every other one. */
+    private int ownRound(final ScenarioRound current, final PlannedRow row) {
+        return schedule.forkCount(row, 0, current.round());
+    }
+
     private ForkOutcome runAlone(final ScenarioRound current, final PlannedRow row) {
         progress.onForksStart(List.of(row));
-        final ForkOutcome outcome = unslicedForks.measure(launcher(row), row, current.nextIndex(), current.round());
+        final ForkOutcome outcome =
+                unslicedForks.measure(launcher(row), row, current.nextIndex(), ownRound(current, row));
         final String reason = unsliceableReasons.getOrDefault(
                 row, current.isLowOnMemory() ? "too little memory for the whole group" : "");
         return reason.isEmpty() ? outcome : outcome.withNotes(Map.of(Notes.UNSLICED, reason));

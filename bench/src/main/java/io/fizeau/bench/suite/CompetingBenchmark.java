@@ -1,5 +1,6 @@
 package io.fizeau.bench.suite;
 
+import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.LinkMeter;
@@ -81,11 +82,28 @@ public class CompetingBenchmark extends ClientServerBenchmark {
                 settings(transport, SendMode.valueOf(sends.toUpperCase(Locale.ROOT)), messageBytes));
         try {
             flow = trial.fixture().register(CompetingTcpFlow.connect(link.cubicRoute()));
+            startFlows();
         } catch (final RuntimeException e) {
             trial.close();
             throw e;
         }
-        flow.start();
+    }
+
+    /**
+     * The flow that starts first keeps an advantage for many congestion epochs, so the two take turns from round to round. A head start
+     * of half an RTT decides their order, and keeps the bursts of their slow starts apart.
+     */
+    private void startFlows() {
+        // The first start of the meters is slow, and would pause only the transport's flow.
+        trial.fixture().startMeters();
+        trial.fixture().stopMeters();
+        final Duration headStart = trial.fixture().network().path().roundTrip().dividedBy(2);
+        if (BenchProperties.round() % 2 == 0) {
+            flow.startAhead(headStart);
+        } else {
+            flow.start(headStart);
+        }
+        trial.stream().advance(1);
     }
 
     /** Reads the counters. */

@@ -7,6 +7,7 @@ import io.fizeau.bench.fork.fixture.TrialImpairment;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.ChartMetric;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -21,7 +22,7 @@ import java.util.Optional;
 /** The suite of {@link CompetingBenchmark}. Its first verdict is about the competing flow, so taking more than a share is worse. */
 final class CompetingSuite extends Suite {
     static final Metric TCP_GOODPUT = Metric.higherIsBetter("competing:goodput", "TCP's goodput", "Mbit/s");
-    static final Metric SHARE = Metrics.fraction("competing:share");
+    static final Metric SHARE = Metrics.fraction("competing:share").withAggregation(Aggregation.MEAN);
     static final Metric QUEUEING_DELAY = Metric.descriptive("competing:queueingDelay", "ns");
     static final Metric QUEUE_DROPS = Metrics.fraction("competing:queueDrops");
 

@@ -66,7 +66,9 @@ class EngineTest {
     private final PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
     private List<String> variants = List.of("a", "b");
     private List<String> benchmarks = List.of("x.Bench.one");
+    private Map<String, Integer> ownRounds = Map.of();
     private boolean isControlled;
+    private boolean isSliced = true;
     private RunChecks checks = RunChecks.DEFAULT;
     private BooleanSupplier isInterrupted = () -> false;
     private LongSupplier availableBytes = () -> Long.MAX_VALUE;
@@ -77,6 +79,22 @@ class EngineTest {
     @AfterEach
     void checkThatNothingIsLeftRunning() {
         assertThat(forks.liveCount).isZero();
+    }
+
+    /** Competing flows take turns by the parity of the round. */
+    @ParameterizedTest
+    @CsvSource({"8, 4", "6, 4", "6, 3", "5, 5"})
+    void shouldNumberTheRoundsOfARowWithoutGaps(int runRounds, int rowRounds) {
+        benchmarks = List.of("x.Bench.one", "x.Bench.two");
+        ownRounds = Map.of("x.Bench.two", rowRounds);
+        isSliced = false;
+
+        run(runRounds);
+
+        assertThat(forks.unslicedRounds)
+                .hasSize(4)
+                .allSatisfy((row, rounds) -> assertThat(rounds)
+                        .isEqualTo(IntStream.range(0, row.rounds()).boxed().toList()));
     }
 
     @Test
@@ -540,11 +558,15 @@ class EngineTest {
         List<List<PlannedRow>> scenarios = new ArrayList<>();
         for (String benchmark : benchmarks) {
             scenarios.add(variants.stream()
-                    .map(name ->
-                            new PlannedRow(benchmark, Map.of("variant", name, "mode", "avgt"), name, benchmark, rounds))
+                    .map(name -> new PlannedRow(
+                            benchmark,
+                            Map.of("variant", name, "mode", "avgt"),
+                            name,
+                            benchmark,
+                            ownRounds.getOrDefault(benchmark, rounds)))
                     .toList());
         }
-        Set<PlannedRow> rows = forks.sharesForks
+        Set<PlannedRow> rows = forks.sharesForks || !isSliced
                 ? Set.of()
                 : scenarios.stream().flatMap(List::stream).collect(Collectors.toSet());
         return new Schedule(scenarios, rounds, 1, Map.of(), rows, isControlled ? rows : Set.of(), Map.of());

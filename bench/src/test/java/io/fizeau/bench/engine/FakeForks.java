@@ -93,6 +93,8 @@ public final class FakeForks implements ForkLauncher {
     /** The number of rows of each shared fork. */
     final List<Integer> sharedRowCounts = new ArrayList<>();
 
+    final Map<PlannedRow, List<Integer>> unslicedRounds = new HashMap<>();
+
     Duration warmUp = Duration.ofMillis(100);
     long nowNs;
     int liveCount;
@@ -106,6 +108,7 @@ public final class FakeForks implements ForkLauncher {
     @Override
     public ForkOutcome run(PlannedRow row, int index, int round) {
         events.add("unsliced " + row.name());
+        unslicedRounds.computeIfAbsent(row, any -> new ArrayList<>()).add(round);
         long startNs = nowNs;
         nowNs += warmUp.toNanos();
         return crashingAlone.contains(row.name())

@@ -54,6 +54,8 @@ public record MetricValue(
         final Summary summary = Summary.of(values);
         return switch (metric.aggregation()) {
             case GEOMETRIC_MEAN -> summary.min() > 0 ? RatioEstimate.geometricMean(values) : summary.median();
+            case MEAN ->
+                Arrays.stream(values).filter(Double::isFinite).average().orElse(Double.NaN);
             case MEDIAN -> summary.median();
             case MAX, MERGED -> summary.max();
             case SUM ->

@@ -34,6 +34,7 @@ public final class RowIntervals {
                 value.forks().min() > 0
                         ? Interval.ofGeometricMean(values).times(printed / RatioEstimate.geometricMean(values))
                         : ofMedian(value, values);
+            case MEAN -> Interval.ofMean(values);
             case MEDIAN -> ofMedian(value, values);
             case MAX, SUM -> Interval.NONE;
         };

@@ -18,21 +18,33 @@ public record Interval(double low, double high) {
     private static final double TAIL = (1 - RatioEstimate.CONFIDENCE) / 2;
 
     /**
-     * Returns Student's interval of the logarithms of independent positive values; {@link #NONE} for fewer than two. See R.
-     * Jain, "The Art of Computer Systems Performance Analysis" (1991), section 13.2.
+     * Returns Student's interval of independent values; {@link #NONE} for fewer than two. See R. Jain, "The Art of Computer Systems
+     * Performance Analysis" (1991), section 13.2.
      */
+    public static Interval ofMean(final double... values) {
+        if (values.length < 2) {
+            return NONE;
+        }
+        final double halfWidth = halfWidth(values);
+        final double mean = Arrays.stream(values).average().orElseThrow();
+        return new Interval(mean - halfWidth, mean + halfWidth);
+    }
+
+    /** Returns that interval for the logarithms of positive values, transformed back. */
     public static Interval ofGeometricMean(final double... values) {
         if (values.length < 2) {
             return NONE;
         }
-        final double deviation = StandardDeviation.of(
-                        Arrays.stream(values).map(Math::log).toArray())
-                .getAsDouble();
-        final double factor = Math.exp(TDistribution.of(values.length - 1).inverseSurvivalProbability(TAIL)
-                * deviation
-                / Math.sqrt(values.length));
+        final double factor =
+                Math.exp(halfWidth(Arrays.stream(values).map(Math::log).toArray()));
         final double mean = RatioEstimate.geometricMean(values);
         return new Interval(mean / factor, mean * factor);
+    }
+
+    private static double halfWidth(final double[] values) {
+        return TDistribution.of(values.length - 1).inverseSurvivalProbability(TAIL)
+                * StandardDeviation.of(values).getAsDouble()
+                / Math.sqrt(values.length);
     }
 
     /**

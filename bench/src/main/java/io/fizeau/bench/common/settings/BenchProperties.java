@@ -27,7 +27,7 @@ public record BenchProperties(String classPath, Path javaHome, Optional<Path> no
     /** The property with the time by which an open loop prolongs its last warm-up iteration. */
     public static final String WINDOW_OFFSET_MS_PROPERTY = "fizeau.windowOffsetMs";
 
-    /** The property with the zero-based round of a fork, from which an open loop draws its sizes and arrivals. */
+    /** The property with the zero-based round of a fork, which decides the draws of an open loop, and the order of competing flows. */
     public static final String ROUND_PROPERTY = "fizeau.round";
 
     /** The property with the path of the emulated link's control socket. */

@@ -10,7 +10,9 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -62,9 +64,25 @@ public final class CompetingTcpFlow implements AutoCloseable {
         }
     }
 
-    /** Starts to send. Call it once. */
-    public void start() {
-        startDaemon("competing-sender", this::send);
+    /** Starts to send after a delay, and returns at once. Call it once. */
+    public void start(final Duration delay) {
+        final long startNs = System.nanoTime() + delay.toNanos();
+        startDaemon("competing-sender", () -> {
+            parkUntil(startNs);
+            send();
+        });
+    }
+
+    /** Starts to send, and returns once the flow has had a head start. Call it once, in place of {@link #start}. */
+    public void startAhead(final Duration headStart) {
+        start(Duration.ZERO);
+        parkUntil(System.nanoTime() + headStart.toNanos());
+    }
+
+    private static void parkUntil(final long deadlineNs) {
+        while (deadlineNs - System.nanoTime() > 0) {
+            LockSupport.parkNanos(deadlineNs - System.nanoTime());
+        }
     }
 
     /**

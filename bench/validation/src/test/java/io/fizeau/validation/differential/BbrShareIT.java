@@ -11,7 +11,8 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * Compares the share of BBR beside CUBIC with that of two {@code iperf3} flows over netem. The reference has its own, longer times,
- * so it exposes a warm-up that is too short. One guest runs it for all cases, because that takes minutes.
+ * so it exposes a warm-up that is too short. Both average the two start orders. One guest runs an order for all cases,
+ * because that takes minutes.
  */
 @Tag("bbr-share")
 class BbrShareIT extends DifferentialCases {
@@ -41,10 +42,13 @@ class BbrShareIT extends DifferentialCases {
 
     private void check(String name) throws Exception {
         if (referenceShares.isEmpty()) {
-            runReferences();
+            runReferences("bbr", "cubic");
+            runReferences("cubic", "bbr");
         }
-        CommandResult result =
-                fizeau("run --suites competing --transports tcp-nio --impair %s -- -p congestion=bbr", link(name));
+        CommandResult result = CommandResult.of(
+                home,
+                "run --rounds 2 --suites competing --transports tcp-nio --impair " + link(name)
+                        + " -- -p congestion=bbr");
         result.finding("SHARE_NOT_CONVERGED").ifPresent(CommandResult::refuse);
         assertThat(result.finding("TOO_SHORT")).isEmpty();
         double reference = referenceShares.get(name);
@@ -52,22 +56,23 @@ class BbrShareIT extends DifferentialCases {
                 100 * result.value("competing:share"), reference - TOLERANCE_POINTS, reference + TOLERANCE_POINTS);
     }
 
-    private void runReferences() throws Exception {
+    private void runReferences(String first, String second) throws Exception {
         int seconds = selectedCases().stream()
                 .mapToInt(name -> 3 * warmUpSeconds(link(name)) / 2)
                 .map(time -> Math.max(time, 100))
                 .max()
                 .orElseThrow();
         NetemGuest guest = new NetemGuest(Files.createTempDirectory(home, "guest"), seconds);
-        selectedCases().forEach(name -> guest.add(name, link(name), "bbr", "cubic"));
+        selectedCases().forEach(name -> guest.add(name, link(name), first, second));
         guest.run();
+        int bbrFlow = first.equals("bbr") ? 0 : 1;
         for (String name : selectedCases()) {
-            double bbrMbit = guest.goodput(name, 0, warmUpSeconds(link(name)));
-            double cubicMbit = guest.goodput(name, 1, warmUpSeconds(link(name)));
+            double bbrMbit = guest.goodput(name, bbrFlow, warmUpSeconds(link(name)));
+            double cubicMbit = guest.goodput(name, 1 - bbrFlow, warmUpSeconds(link(name)));
             assertThat(bbrMbit + cubicMbit)
                     .as("the guest must be fast enough to fill " + link(name))
                     .isGreaterThan(0.85 * link(name).mbit());
-            referenceShares.put(name, 100 * bbrMbit / (bbrMbit + cubicMbit));
+            referenceShares.merge(name, 100 * bbrMbit / (bbrMbit + cubicMbit), (one, other) -> (one + other) / 2);
         }
     }
 

@@ -71,9 +71,9 @@ final class NetemGuest {
                 sleep $((3 + $2))
                 ip netns exec $1-0 ./probe $3 $4 >$1.probe || kill $!
             }
-            flow() { # PATH PORT CONGESTION_CONTROL SECONDS
+            flow() { # PATH PORT CONGESTION_CONTROL SECONDS START_SECONDS
                 ip netns exec $1-3 iperf3 -4 -s -1 -J -p $2 >$1-$2.json &
-                sleep 3
+                sleep $((3 + $5))
                 ip netns exec $1-0 iperf3 -c 10.0.9.1 -p $2 -C $3 -t $4 -i 0 >/dev/null || kill $!
                 wait
             }
@@ -133,11 +133,12 @@ final class NetemGuest {
         this.seconds = seconds;
     }
 
-    /** Adds a path of its own for some flows, one for each congestion control. */
+    /** Adds a path of its own for some flows, one for each congestion control. They start in that order, a second apart. */
     void add(String name, DrawnLink link, String... congestionControls) {
         paths.append("path %s %dus %dkbit %d\n".formatted(name, link.delayUs(), link.kbit(), link.queueBytes()));
         for (int flow = 0; flow < congestionControls.length; flow++) {
-            flows.append("flow %s %d %s %d &\n".formatted(name, port(flow), congestionControls[flow], seconds));
+            flows.append(
+                    "flow %s %d %s %d %d &\n".formatted(name, port(flow), congestionControls[flow], seconds, flow));
         }
     }
 
