@@ -28,7 +28,6 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
-import org.openjdk.jmh.runner.IterationType;
 
 /**
  * Measures how quickly delivery resumes after a link blackout, and when the backlog is gone.
@@ -107,7 +106,7 @@ public class BlackoutBenchmark extends ClientServerBenchmark {
     /** Restarts the send schedule and schedules a blackout. */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams params) {
-        trial.setWarmUp(params.getType() == IterationType.WARMUP);
+        trial.onIteration(params);
         trial.beginIteration();
         final Duration delay = Duration.ofMillis(Math.max(
                 minLeadTime.toMillis(), params.getTime().convertTo(TimeUnit.MILLISECONDS) / START_TIME_DIVISOR));

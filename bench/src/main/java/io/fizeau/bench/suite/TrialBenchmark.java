@@ -7,7 +7,6 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.IterationParams;
-import org.openjdk.jmh.runner.IterationType;
 
 /**
  * Base class for benchmarks whose client and server are managed by a {@link Trial}. A subclass must set
@@ -23,7 +22,7 @@ public abstract class TrialBenchmark<T extends Trial> extends ClientServerBenchm
     /** Resets the counters. */
     @Setup(Level.Iteration)
     public void beginIteration(final IterationParams iteration) {
-        trial.setWarmUp(iteration.getType() == IterationType.WARMUP);
+        trial.onIteration(iteration);
         trial.beginIteration();
     }
 

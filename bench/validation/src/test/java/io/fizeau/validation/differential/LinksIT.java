@@ -29,16 +29,19 @@ import org.junit.jupiter.api.function.Executable;
 
 /**
  * Compares changing rates, CoDel, the policer and the latency beside a bulk flow with Linux's own, and a trace with what a plain UDP
- * socket receives. The cases take these six quantities in turn.
+ * socket receives. A stream that fills a changing link must have its capacity as goodput. The cases take these seven quantities in turn.
  */
 @Tag("links")
 class LinksIT extends DifferentialCases {
-    private static final int QUANTITIES = 6;
+    private static final int QUANTITIES = 7;
     private static final int PROBES_PER_SECOND = 50;
     private static final int MIN_SECONDS = 30;
     private static final int FRAME_BYTES = 1514;
     private static final int DATAGRAM_BYTES = 1472;
     private static final int TRACE_SECONDS = 20;
+
+    /** The payload of a full segment with timestamps, less the length prefixes of messages of 1 KiB. */
+    private static final double TCP_EFFICIENCY = 1448.0 / FRAME_BYTES * 1024 / 1028;
 
     /** Configures the only path of a guest. */
     private interface Setup {
@@ -47,7 +50,12 @@ class LinksIT extends DifferentialCases {
 
     @Override
     Map<String, Executable> fixedCases() {
-        return Map.of();
+        return Map.of(
+                "deep-queue",
+                () -> checkFullLink("delay=20ms:up.rate=@"
+                        + Path.of("../docs/examples/traces/random-walk.trace")
+                                .toAbsolutePath()
+                                .normalize() + ":up.queue=256k"));
     }
 
     @Override
@@ -65,7 +73,15 @@ class LinksIT extends DifferentialCases {
                 checkGoodput(link, link.toString().replace("queue=", "police="), 1, guest -> guest.police("a", link));
             case 4 -> checkLatency(link, "", guest -> {});
             case 5 -> checkLatency(link, ":aqm=codel", guest -> guest.codel("a", link));
-            default -> checkTrace(random, link);
+            case 6 -> checkTrace(random, link);
+            default ->
+                checkFullLink("delay=%dus:up.rate=%dkbit/3s;%dkbit/2s:up.queue=%d:seed=%d"
+                        .formatted(
+                                link.delayUs(),
+                                link.kbit(),
+                                link.kbit() / random.nextInt(2, 6),
+                                Math.round(4 * link.bdpBytes()) + 20L * FRAME_BYTES,
+                                random.nextInt(1_000)));
         }
     }
 
@@ -94,6 +110,14 @@ class LinksIT extends DifferentialCases {
                 link.toString().replaceFirst("rate=\\w+", "up.rate=" + String.join("s;", steps) + "s:down.$0"),
                 periodSeconds,
                 guest -> guest.steps("a", link, steps));
+    }
+
+    /** Overflows of the queue make the receiver hold back up to a tenth of the measurement, at its start, its end, or neither. */
+    private void checkFullLink(String impairment) throws Exception {
+        CommandResult result =
+                fizeau("run --suites throughput --transports tcp-nio --sizes 1024 --impair %s", impairment);
+        double capacityMbit = Impairment.parse(impairment).toServer().meanBitsPerSecond() / 1e6 * TCP_EFFICIENCY;
+        assertBetween(result.value("goodput") / capacityMbit, 0.985 * result.value("link:utilization"), 1.003);
     }
 
     /** The reference has its own, longer times, so it exposes default times that are too short. */
