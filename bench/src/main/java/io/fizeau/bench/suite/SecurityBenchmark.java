@@ -28,7 +28,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * For the handshake cost, see the suite {@code connections}.
  */
 public class SecurityBenchmark extends BaseBenchmark {
-    private static final int BATCH_SIZE = 100;
+    /** The most messages per invocation; see {@link Suite#operationsPerInvocation}. */
+    static final int BATCH_SIZE = 100;
 
     /**
      * The parameters shared by both benchmarks.

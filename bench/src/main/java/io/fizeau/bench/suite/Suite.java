@@ -31,6 +31,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -164,6 +165,15 @@ public class Suite {
      */
     public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
         return IterationTimes.ZERO;
+    }
+
+    /**
+     * Returns what replaces the benchmark's {@code @OperationsPerInvocation} in a row; empty if the annotation applies.
+     *
+     * @implSpec the benchmark must take its batch size from JMH's parameters.
+     */
+    public OptionalInt operationsPerInvocation(final NetworkPath path, final Map<String, String> params) {
+        return OptionalInt.empty();
     }
 
     /** Returns the time that an iteration of a row is expected to need for its metrics, however short JMH's time is. */

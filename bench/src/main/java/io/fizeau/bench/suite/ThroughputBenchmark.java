@@ -25,7 +25,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  */
 @State(Scope.Thread)
 public class ThroughputBenchmark extends TrialBenchmark<ThroughputTrial> {
-    private static final int BATCH_SIZE = 1_000;
+    /** The most messages per invocation; see {@link Suite#operationsPerInvocation}. */
+    static final int BATCH_SIZE = 1_000;
 
     /** The transport's spec string. */
     @Param({"tcp-blocking", "tcp-nio", "aeron-udp", "aeron-ipc", "inproc"})

@@ -4,6 +4,7 @@ import io.fizeau.bench.fork.fixture.BackgroundTraffic;
 import io.fizeau.bench.fork.fixture.BulkFlow;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.IterationTimes;
+import io.fizeau.bench.fork.fixture.MessageBudget;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -21,6 +22,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** The suites that measure the latency, throughput, loss recovery and security overhead of transports. */
@@ -93,25 +95,27 @@ public final class TransportSuites implements SuiteProvider {
 
     /** A one-way stream. */
     public static final Suite ONE_WAY =
-            new StreamSuite(SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
-                    .diagnosed()
-                    .primary(Metrics.THROUGHPUT)
-                    .table(
-                            "Throughput: one-way messages, counted at the receiver; MB: 10^6 bytes of payload."
-                                    + " Over a link, model: the formula for the row's congestion control (pftk for reno); /model: goodput over model;"
-                                    + " wire: bytes on the link per payload byte.",
-                            SuiteColumn.of("rate", Metrics.THROUGHPUT),
-                            SuiteColumn.of(Metrics.BANDWIDTH),
-                            SuiteColumn.of(Metrics.GOODPUT),
-                            BATCH,
-                            SuiteColumn.CPU,
-                            SuiteColumn.ALLOCATION,
-                            SuiteColumn.of("model", Metrics.MODEL_GOODPUT),
-                            SuiteColumn.of("/model", Metrics.MODEL_RATIO),
-                            SuiteColumn.of("wire", Metrics.WIRE_BYTES),
-                            RETRANSMISSIONS,
-                            SuiteColumn.of("spurious", Metrics.SPURIOUS_RETRANSMISSIONS))
-                    .build()) {
+            new StreamSuite(
+                    ThroughputBenchmark.BATCH_SIZE,
+                    SuiteDescriptor.builder("throughput", "ThroughputBenchmark.oneWay", "Throughput")
+                            .diagnosed()
+                            .primary(Metrics.THROUGHPUT)
+                            .table(
+                                    "Throughput: one-way messages, counted at the receiver; MB: 10^6 bytes of payload."
+                                            + " Over a link, model: the formula for the row's congestion control (pftk for reno); /model: goodput over model;"
+                                            + " wire: bytes on the link per payload byte.",
+                                    SuiteColumn.of("rate", Metrics.THROUGHPUT),
+                                    SuiteColumn.of(Metrics.BANDWIDTH),
+                                    SuiteColumn.of(Metrics.GOODPUT),
+                                    BATCH,
+                                    SuiteColumn.CPU,
+                                    SuiteColumn.ALLOCATION,
+                                    SuiteColumn.of("model", Metrics.MODEL_GOODPUT),
+                                    SuiteColumn.of("/model", Metrics.MODEL_RATIO),
+                                    SuiteColumn.of("wire", Metrics.WIRE_BYTES),
+                                    RETRANSMISSIONS,
+                                    SuiteColumn.of("spurious", Metrics.SPURIOUS_RETRANSMISSIONS))
+                            .build()) {
                 @Override
                 public Optional<SuiteDescriptor> requestDescriptor() {
                     return Optional.of(REQUEST_THROUGHPUT);
@@ -132,8 +136,9 @@ public final class TransportSuites implements SuiteProvider {
                 }
             };
 
-    private static final Suite SECURE_ONE_WAY =
-            new StreamSuite(SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")
+    private static final Suite SECURE_ONE_WAY = new StreamSuite(
+            SecurityBenchmark.BATCH_SIZE,
+            SuiteDescriptor.builder("security", "SecurityBenchmark.oneWay", "Security, throughput")
                     .baseline(DefaultBaseline.WITHOUT_LAYERS)
                     .diagnosed()
                     .primary(Metrics.THROUGHPUT)
@@ -165,11 +170,6 @@ public final class TransportSuites implements SuiteProvider {
                 new BlackoutSuite(),
                 SECURE_ROUND_TRIP,
                 SECURE_ONE_WAY);
-    }
-
-    /** Returns whether a suite is a stream that takes its batch size from JMH. Over a link, a batch could outlast an iteration. */
-    public static boolean isStream(final Suite suite) {
-        return suite instanceof StreamSuite;
     }
 
     /** Returns whether a suite is a closed loop whose own histogram has every message, so that it needs no samples from JMH. */
@@ -277,9 +277,18 @@ public final class TransportSuites implements SuiteProvider {
     }
 
     private static class StreamSuite extends SlicedSuite {
+        private final int maxBatchSize;
 
-        StreamSuite(final SuiteDescriptor descriptor) {
+        StreamSuite(final int maxBatchSize, final SuiteDescriptor descriptor) {
             super(descriptor);
+            this.maxBatchSize = maxBatchSize;
+        }
+
+        /** On a slow path, even a batch of short messages could outlast an iteration. */
+        @Override
+        public OptionalInt operationsPerInvocation(final NetworkPath path, final Map<String, String> params) {
+            return OptionalInt.of(MessageBudget.perInvocation(
+                    path.isFast() ? maxBatchSize : 1, OpenLoopParams.parseLong(params, "messageBytes", 0)));
         }
 
         @Override

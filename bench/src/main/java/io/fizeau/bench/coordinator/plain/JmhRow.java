@@ -11,6 +11,7 @@ import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.IterationTimes;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
@@ -18,7 +19,6 @@ import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
-import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.NamedJava;
@@ -98,10 +98,9 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
                             .getTimeUnit()
                             .orElse(mode == Mode.Throughput ? TimeUnit.SECONDS : TimeUnit.NANOSECONDS));
                 }
-                if (TransportSuites.isStream(Suites.forPlanning(row.benchmark()))
-                        && row.params().containsKey(Params.IMPAIR)) {
-                    options.operationsPerInvocation(1);
-                }
+                Suites.forPlanning(row.benchmark())
+                        .operationsPerInvocation(NetworkPath.NONE.ofRow(row.params()), row.params())
+                        .ifPresent(options::operationsPerInvocation);
                 row.params().forEach(options::param);
                 addProfilers(options, commandLine.options());
                 rows.add(new JmhRow(

@@ -349,9 +349,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
             // In sample mode, JMH would build and serialize a second histogram after each slice.
             options.mode(Mode.AverageTime);
         }
-        if (TransportSuites.isStream(suite) && !link.path().ofRow(row.params()).isFast()) {
-            options.operationsPerInvocation(1);
-        }
+        suite.operationsPerInvocation(link.path().ofRow(row.params()), row.params())
+                .ifPresent(options::operationsPerInvocation);
         if (WorkloadLabel.isRequest(row.params()) && suite.equals(TransportSuites.ONE_WAY)) {
             options.operationsPerInvocation(
                     RequestTrial.window(launch.pluginTransport(row).orElseThrow()));

@@ -129,8 +129,23 @@ class BenchmarksMainTest {
                 .isOne();
         assertThat(firstRow("throughput -p impair=none")
                         .getOperationsPerInvocation()
-                        .hasValue())
-                .isFalse();
+                        .get())
+                .isEqualTo(1_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "throughput, 1024, 1000",
+        "throughput, 65536, 16",
+        "throughput, 1048576, 1",
+        "SecurityBenchmark.oneWay, 65536, 16"
+    })
+    void shouldBoundTheInvocationOfAStreamInBytes(String suite, int bytes, int count)
+            throws CommandLineOptionException {
+        assertThat(firstRow(suite + " -p transport=tcp-nio?maxMessage=2m+crc32c -p messageBytes=" + bytes)
+                        .getOperationsPerInvocation()
+                        .get())
+                .isEqualTo(count);
     }
 
     @Test
