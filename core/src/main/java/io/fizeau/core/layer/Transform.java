@@ -1,6 +1,7 @@
 package io.fizeau.core.layer;
 
 import io.fizeau.core.memory.MemoryAccount;
+import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -30,6 +31,14 @@ public interface Transform extends AutoCloseable {
      * @return the encoded length in bytes.
      */
     int encode(DirectBuffer message, int offset, int length, MutableDirectBuffer target);
+
+    /**
+     * Returns the trailer if {@link #encode} does nothing but append it. A connection with {@link TrailerOffload} then does that in
+     * place of {@link #encode} and {@link #onAccepted}. The default is empty.
+     */
+    default Optional<Trailer> trailer() {
+        return Optional.empty();
+    }
 
     /** Signals that the connection accepted the most recently encoded message. */
     default void onAccepted() {}

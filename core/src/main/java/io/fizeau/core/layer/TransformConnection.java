@@ -33,8 +33,9 @@ final class TransformConnection extends LayeredConnection {
 
     // Both the connecting thread and the thread of the first callback write these fields, with the same values, before
     // reading them.
-    private int maxMessageBytes; // published by super.bind, as is the next field
+    private int maxMessageBytes; // published by super.bind, as are the next two fields
     private boolean needsSendLock;
+    private boolean isOffloaded;
 
     private final UnsafeBuffer encodeBuffer =
             new UnsafeBuffer(new byte[0]); // sending thread, under lock if needsSendLock
@@ -60,6 +61,8 @@ final class TransformConnection extends LayeredConnection {
                     config.layer(), config.settings(), connection.maxMessageBytes());
             // Callbacks on internal threads can send concurrently with another thread.
             needsSendLock = config.supportsConcurrentSend() && connection.threadingMode() == ThreadingMode.INTERNAL;
+            isOffloaded = connection instanceof TrailerOffload offload
+                    && transform.trailer().map(offload::offload).orElse(false);
             super.bind(connection);
         }
     }
@@ -70,12 +73,21 @@ final class TransformConnection extends LayeredConnection {
         if (length > maxMessageBytes) {
             return rejectionStatus(underlying.state());
         }
+        if (isOffloaded) {
+            return underlying.send(buffer, offset, length);
+        }
         try {
             return sendExclusively(underlying, buffer, offset, length);
         } catch (final MemoryBudgetExceededException e) {
             reject(underlying, String.valueOf(e.getMessage()));
             return SendStatus.CLOSED;
         }
+    }
+
+    @Override
+    public int fillBatch(final DirectBuffer buffer, final int offset, final int length, final int count) {
+        final Connection underlying = underlying();
+        return isOffloaded && length <= maxMessageBytes ? underlying.fillBatch(buffer, offset, length, count) : 0;
     }
 
     private SendStatus sendExclusively(

@@ -1,6 +1,7 @@
 package io.fizeau.transports.layer;
 
 import io.fizeau.core.layer.DecodeResult;
+import io.fizeau.core.layer.Trailer;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
 import io.fizeau.core.layer.TransformSource;
@@ -10,6 +11,7 @@ import io.fizeau.core.transport.Guarantees;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -45,7 +47,7 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
     /** Appends and verifies the little-endian checksum. Decoding does not copy the message. */
     static final class Crc32cTrailer implements Transform {
         /** Length of the checksum. */
-        static final int BYTES = Integer.BYTES;
+        static final int BYTES = Trailer.BYTES;
 
         private final Checksum sendChecksum = new Checksum();
         private final Checksum receiveChecksum = new Checksum();
@@ -70,6 +72,11 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
         }
 
         @Override
+        public Optional<Trailer> trailer() {
+            return Optional.of(sendChecksum);
+        }
+
+        @Override
         public DecodeResult decode(
                 final DirectBuffer encoded, final int offset, final int length, final DirectBuffer message) {
             final int messageBytes = length - BYTES;
@@ -88,7 +95,7 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
      * only as a {@link ByteBuffer}. To avoid allocating a view per message, the views of the last two buffers are
      * cached, which covers a connection's steady state.
      */
-    private static final class Checksum {
+    private static final class Checksum implements Trailer {
         private static final int CHUNK_BYTES = 4 << 10;
 
         private final CRC32C crc = new CRC32C();
@@ -96,6 +103,13 @@ public final class Crc32cLayer extends NamedLayer implements TransformLayer {
         private WeakReference<View> recentView = new WeakReference<>(null);
         private WeakReference<View> previousView = recentView;
         private byte @Nullable [] chunk;
+
+        @Override
+        public int valueOf(final ByteBuffer message) {
+            crc.reset();
+            crc.update(message);
+            return (int) crc.getValue();
+        }
 
         /** Returns the checksum of the given range. */
         int compute(final DirectBuffer buffer, final int offset, final int length) {

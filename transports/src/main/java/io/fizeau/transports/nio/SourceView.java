@@ -1,7 +1,10 @@
 package io.fizeau.transports.nio;
 
+import io.fizeau.core.layer.Trailer;
+import io.fizeau.transports.framing.FrameWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +19,8 @@ final class SourceView {
 
     private static final ThreadLocal<SourceView> VIEWS = ThreadLocal.withInitial(SourceView::new);
 
-    private final ByteBuffer[] parts = new ByteBuffer[2];
+    private final ByteBuffer[] parts = new ByteBuffer[3];
+    private final ByteBuffer trailer = ByteBuffer.allocateDirect(Trailer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private @Nullable ByteBuffer viewed; // written by the owning thread, as is missesUntilNewView
     private int missesUntilNewView;
 
@@ -47,9 +51,13 @@ final class SourceView {
         return true;
     }
 
-    /** Writes a header and the message with one gathering write, and returns the bytes that the socket has taken. */
-    int write(final SocketChannel socket, final ByteBuffer header) throws IOException {
-        parts[0] = header;
+    /** Writes the message, framed by a writer, with one gathering write, and returns the bytes that the socket has taken. */
+    int write(final SocketChannel socket, final FrameWriter writer) throws IOException {
+        parts[0] = writer.prefix(parts[1].remaining());
+        if (!writer.hasTrailer()) {
+            return (int) socket.write(parts, 0, 2);
+        }
+        parts[2] = trailer.clear().putInt(0, writer.trailerOf(parts[1]));
         return (int) socket.write(parts);
     }
 }

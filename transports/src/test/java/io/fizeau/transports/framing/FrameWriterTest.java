@@ -35,6 +35,39 @@ class FrameWriterTest {
                 .isEqualTo(Arrays.copyOfRange(new byte[] {3, 0, 0, 0, 7, 8, 9}, writtenBytes, 7));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldEndEachMessageWithItsTrailer(final boolean isDirect) {
+        final FrameWriter writer = isDirect ? FrameWriter.direct(BATCH_BYTES) : FrameWriter.onHeap(BATCH_BYTES);
+        source.putBytes(10, new byte[] {1, 2, 3, 4, 5, 6});
+        assertThat(writer.setTrailer(message -> message.get() + message.get() + 256 * message.remaining()))
+                .isTrue();
+        writer.grow(2);
+
+        assertThat(writer.append(source, 10, 2)).isTrue();
+        assertThat(writer.appendAll(source, 12, 2, 2)).isEqualTo(2);
+        assertThat(bytesOf(writer.unwritten()))
+                .containsExactly(
+                        6, 0, 0, 0, 1, 2, 3, 0, 0, 0, 6, 0, 0, 0, 3, 4, 7, 0, 0, 0, 6, 0, 0, 0, 5, 6, 11, 0, 0, 0);
+        assertThat(writer.unframed().setTrailer(message -> 0)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 4, 5, 7, 9, 11})
+    void shouldBufferWhatAGatheringWriteLeftOfATrailer(final int writtenBytes) {
+        final FrameWriter writer = FrameWriter.direct(0);
+        source.putBytes(10, new byte[] {7, 8, 9});
+        final ByteBuffer message = ByteBuffer.wrap(source.byteArray(), 10, 3);
+        writer.setTrailer(bytes -> 0x01020300 + bytes.get());
+        writer.grow(3);
+        assertThat(bytesOf(writer.prefix(3))).containsExactly(7, 0, 0, 0);
+        assertThat(writer.trailerOf(message)).isEqualTo(0x01020307);
+        assertThat(message.position()).isEqualTo(10);
+        writer.appendRemainder(source, 10, 3, writtenBytes);
+        assertThat(bytesOf(writer.unwritten()))
+                .isEqualTo(Arrays.copyOfRange(new byte[] {7, 0, 0, 0, 7, 8, 9, 7, 3, 2, 1}, writtenBytes, 11));
+    }
+
     @Test
     void shouldNotAllocateBeforeFirstMessage() {
         assertThat(FrameWriter.direct(BATCH_BYTES).append(source, 0, 0)).isFalse();
