@@ -11,7 +11,9 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
@@ -63,9 +65,25 @@ public final class CompetingTcpFlow implements AutoCloseable {
         }
     }
 
-    /** Starts to send. Call it once. */
-    public void start() {
-        PinnedThreads.newDaemon("competing-sender", this::send).start();
+    /** Starts to send after a delay, and returns at once. Call it once. */
+    public void start(final Duration delay) {
+        final long startNs = System.nanoTime() + delay.toNanos();
+        PinnedThreads.newDaemon("competing-sender", () -> {
+            parkUntil(startNs);
+            send();
+        }).start();
+    }
+
+    /** Starts to send, and returns once the flow has had a head start. Call it once, in place of {@link #start}. */
+    public void startAhead(final Duration headStart) {
+        start(Duration.ZERO);
+        parkUntil(System.nanoTime() + headStart.toNanos());
+    }
+
+    private static void parkUntil(final long deadlineNs) {
+        while (deadlineNs - System.nanoTime() > 0) {
+            LockSupport.parkNanos(deadlineNs - System.nanoTime());
+        }
     }
 
     /**
