@@ -5,6 +5,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -29,20 +30,29 @@ final class NettyLoop extends ChannelInboundHandlerAdapter {
     private static final byte[] PAYLOAD = new byte[Side.BYTES - Long.BYTES];
 
     public static void main(String[] args) throws Exception {
-        ChannelInitializer<Channel> pipeline = new ChannelInitializer<>() {
+        spinOverTcp(pipeline());
+    }
+
+    /** Returns the handler that sets up a channel for length-prefixed messages. */
+    static ChannelHandler pipeline() {
+        return new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                channel.pipeline().addLast(new LengthFieldBasedFrameDecoder(1 << 20, 0, Integer.BYTES), new NettyLoop());
+                channel.pipeline().addLast(new LengthFieldBasedFrameDecoder(FRAME_BYTES, 0, Integer.BYTES), new NettyLoop());
             }
         };
+    }
+
+    /** Runs the event loop with one TCP connection. */
+    static void spinOverTcp(ChannelHandler handler) throws Exception {
         spin(() -> {
             if (!Side.IS_SERVER) {
-                return new Bootstrap().group(LOOP).channel(EpollSocketChannel.class).handler(pipeline).connect(Side.ADDRESS);
+                return new Bootstrap().group(LOOP).channel(EpollSocketChannel.class).handler(handler).connect(Side.ADDRESS);
             }
             ChannelFuture bound = new ServerBootstrap()
                     .group(LOOP)
                     .channel(EpollServerSocketChannel.class)
-                    .childHandler(pipeline)
+                    .childHandler(handler)
                     .bind(Side.ADDRESS);
             Side.announce(((InetSocketAddress) bound.sync().channel().localAddress()).getPort());
             return bound;

@@ -30,7 +30,7 @@ final class NioLoop {
         message = allocator.apply(Side.BYTES);
         out = allocator.apply(BATCH * FRAME_BYTES).order(ByteOrder.nativeOrder());
         outView = out.duplicate();
-        in = allocator.apply(256 << 10).order(ByteOrder.nativeOrder());
+        in = allocator.apply(Math.max(256 << 10, 2 * FRAME_BYTES)).order(ByteOrder.nativeOrder());
         inView = in.duplicate();
     }
 

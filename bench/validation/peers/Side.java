@@ -27,7 +27,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * into a packet. The server's credits pass through the mapped file {@code credits}, and so cost the library nothing.
  *
  * <p>A server prints its port. Each line on standard input is then answered with the time, the received messages, the CPU time
- * of the Java threads, and the median round trip since the previous line. Times are in ns. The process ends with its input.
+ * of the Java threads, and the median, mean and p99 of the round trips since the previous answer. Times are in ns. The process ends
+ * with its input.
  */
 final class Side {
     static final int BYTES = Integer.getInteger("bytes");
@@ -77,20 +78,26 @@ final class Side {
             for (long id : bean.getAllThreadIds()) {
                 cpuNs += id == Thread.currentThread().getId() ? 0 : Math.max(0, bean.getThreadCpuTime(id));
             }
-            System.out.println("sample " + nowNs + ' ' + count + ' ' + cpuNs + ' ' + medianNs(previous, count));
-            previous = count;
+            System.out.println("sample " + nowNs + ' ' + count + ' ' + cpuNs + ' ' + roundTripsNs(previous, count));
+            previous = RECEIVED.get(); // this thread has preempted the round trips in between
         }
         Runtime.getRuntime().halt(0);
     }
 
-    private static long medianNs(long first, long end) {
-        if (IS_SERVER || !IS_ROUND_TRIP) {
-            return 0;
+    /** Returns the median, the mean and the p99. The percentiles are those of evenly spaced round trips, because a long sort would disturb the loop. */
+    private static String roundTripsNs(long first, long end) {
+        int count = (int) Math.min(end - first, ROUND_TRIPS_NS.length);
+        if (IS_SERVER || !IS_ROUND_TRIP || count == 0) {
+            return "NaN NaN NaN";
         }
-        long[] sample = new long[1001];
-        Arrays.setAll(sample, i -> ROUND_TRIPS_NS[slot(first + (end - first) * i / sample.length)]);
+        long totalNs = 0;
+        for (int i = 0; i < count; i++) {
+            totalNs += ROUND_TRIPS_NS[slot(end - count + i)];
+        }
+        long[] sample = new long[Math.min(count, 4001)];
+        Arrays.setAll(sample, i -> ROUND_TRIPS_NS[slot(end - count + (long) count * i / sample.length)]);
         Arrays.sort(sample);
-        return sample[sample.length / 2];
+        return sample[sample.length / 2] + " " + totalNs / count + ' ' + sample[(int) Math.ceil(0.99 * sample.length) - 1];
     }
 
     private static int slot(long sequence) {

@@ -19,7 +19,6 @@ import io.fizeau.validation.peer.Iperf3Stream;
 import io.fizeau.validation.peer.Peer;
 import io.fizeau.validation.peer.PeerLoad;
 import io.fizeau.validation.peer.PeerSample;
-import io.fizeau.validation.peer.SockperfPingPong;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,30 +37,46 @@ import org.agrona.BitUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 
-/** Compares each library's p50, rate and CPU time in Fizeau with what its own tools or a direct loop give. */
+/**
+ * Compares each library's round trips, rate and CPU time in Fizeau with what its own tools or a direct loop give. Fizeau has the
+ * spec that a user gets, and the reference has the library's defaults, so a setting of Fizeau that hurts the library fails a case.
+ */
 @Tag("peers")
 class PeersIT extends DifferentialCases {
-    private static final List<String> TRANSPORTS =
+    private static final List<String> WITH_FIXED_CASES =
             List.of("tcp-nio", "aeron-udp", "aeron-ipc", "netty", "grpc", "kcp", "websocket");
+    private static final List<String> TRANSPORTS =
+            Stream.concat(WITH_FIXED_CASES.stream(), Stream.of("quic", "http2")).toList();
     private static final String TEMPLATE = PluginJars.TEMPLATE;
     private static final int SMALL_BYTES = 32;
+    private static final int GRPC_BYTES = 12 << 10;
     private static final int LARGE_BYTES = 64 << 10;
+    private static final int MAX_BYTES = 1 << 20;
     private static final int ROUNDS = 4;
     private static final Duration TIME_PER_ROUND = Duration.ofSeconds(1);
     private static final double LIMIT = 1.5;
+    private static final double P99_LIMIT = 2;
     private static final double MAX_RATE_RATIO = 1.1;
+
+    /** For the rate of messages of a few KiB. gRPC's own loop knows no batch size, so it also tests Fizeau's. */
+    private static final double MIN_GRPC_RATE_RATIO = 0.85;
+
+    /** Their windows or datagrams are larger than the library's default, which raises the rate of all but small messages. */
+    private static final Set<String> WITH_LARGER_BUFFERS = Set.of("aeron-udp", "aeron-ipc", "quic", "http2");
 
     /** For the p50 of small messages over the kernel's network stack, where the harness is a small part. */
     private static final double TIGHT_LIMIT = 1.25;
 
     private static final Set<String> WITH_TIGHT_LIMIT = Set.of("tcp-nio", "tcp-blocking", "aeron-udp");
+
+    /** They undo what a fork's small heap and a deep stack do to Netty. */
     private static final String NETTY_PROPERTIES =
             "-Dio.netty.allocator.lowMemory=false -Dio.netty.leakDetection.level=disabled";
 
     @Override
     Map<String, Executable> fixedCases() {
         Map<String, Executable> cases = new HashMap<>();
-        for (String transport : TRANSPORTS) {
+        for (String transport : WITH_FIXED_CASES) {
             cases.put(transport + "-p50", () -> check(transport, PeerLoad.ROUND_TRIP, SMALL_BYTES));
             cases.put(transport + "-rate", () -> check(transport, PeerLoad.BATCHED, SMALL_BYTES));
         }
@@ -70,20 +85,35 @@ class PeersIT extends DifferentialCases {
         cases.put("aeron-udp-unbatched", () -> check("aeron-udp", PeerLoad.UNBATCHED, SMALL_BYTES));
         cases.put("template-rate", () -> check(TEMPLATE, PeerLoad.BATCHED, SMALL_BYTES));
         cases.put("iperf3", () -> check("tcp-nio", PeerLoad.BATCHED, LARGE_BYTES, new Iperf3Stream()));
+        cases.put("aeron-ipc-64k", () -> checkIpcRoundTrips(LARGE_BYTES));
+        cases.put("grpc-12k", () -> check("grpc", PeerLoad.BATCHED, GRPC_BYTES));
         return cases;
     }
 
     @Override
     int drawnCaseCount() {
-        return 2 * TRANSPORTS.size();
+        return TRANSPORTS.size() + 2;
     }
 
+    /** Draws a load and a size for each transport, and then a neighbour of each of the two cases that Fizeau's settings once slowed down. */
     @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
-        check(
-                TRANSPORTS.get((number - 1) / 2 % TRANSPORTS.size()),
-                number % 2 == 1 ? PeerLoad.ROUND_TRIP : PeerLoad.BATCHED,
-                (int) logUniform(random, 2 * SMALL_BYTES, LARGE_BYTES));
+        int index = (number - 1) % drawnCaseCount();
+        if (index < TRANSPORTS.size()) {
+            String transport = TRANSPORTS.get(index);
+            int maxBytes = Files.exists(example(transport)) ? LARGE_BYTES : MAX_BYTES;
+            int bytes = (int) logUniform(random, SMALL_BYTES, maxBytes);
+            check(transport, random.nextBoolean() ? PeerLoad.ROUND_TRIP : PeerLoad.BATCHED, bytes);
+        } else if (index == TRANSPORTS.size()) {
+            checkIpcRoundTrips((int) logUniform(random, LARGE_BYTES / 4.0, 2 * LARGE_BYTES));
+        } else {
+            check("grpc", PeerLoad.BATCHED, (int) logUniform(random, GRPC_BYTES / 3.0, 3 * GRPC_BYTES));
+        }
+    }
+
+    /** Unlike Aeron's sample, the loop is pinned as a fork is, so its tail is comparable. */
+    private void checkIpcRoundTrips(int bytes) throws Exception {
+        check("aeron-ipc", PeerLoad.ROUND_TRIP, bytes, new DirectLoop(home, "AeronIpcLoop", aeron(), "", 5));
     }
 
     private void check(String transport, PeerLoad load, int bytes) throws Exception {
@@ -92,11 +122,7 @@ class PeersIT extends DifferentialCases {
                 load,
                 bytes,
                 switch (transport) {
-                    case "tcp-nio" ->
-                        load == PeerLoad.ROUND_TRIP && bytes > SMALL_BYTES
-                                ? new SockperfPingPong()
-                                : new DirectLoop(home, "NioLoop", "", "", 3);
-                    case TEMPLATE -> new DirectLoop(home, "NioLoop", "", "", 3);
+                    case "tcp-nio", TEMPLATE -> new DirectLoop(home, "NioLoop", "", "", 3);
                     case "tcp-blocking" -> new DirectLoop(home, "SocketLoop", "", "", 3);
                     case "aeron-udp" ->
                         new DirectLoop(home, "AeronUdpLoop", aeron(), aeronUdpProperties(load, bytes), 8);
@@ -110,6 +136,9 @@ class PeersIT extends DifferentialCases {
                                 : new DirectLoop(home, "AeronIpcLoop", aeron(), "", 5);
                     case "netty" -> new DirectLoop(home, "NettyLoop", netty(), NETTY_PROPERTIES, 8);
                     case "grpc" -> new DirectLoop(home, "GrpcLoop", netty(), NETTY_PROPERTIES, 20);
+                    case "quic" ->
+                        new DirectLoop(home, "QuicLoop", netty(), NETTY_PROPERTIES + ' ' + StudiesIT.keysProperty(), 8);
+                    case "http2" -> new DirectLoop(home, "Http2Loop", netty(), NETTY_PROPERTIES, 12);
                     case "kcp" -> new DirectLoop(home, "KcpLoop", librariesOfExample(transport), "", 10);
                     case "websocket" -> new DirectLoop(home, "WebSocketLoop", librariesOfExample(transport), "", 8);
                     default -> throw new IllegalArgumentException(transport);
@@ -128,8 +157,7 @@ class PeersIT extends DifferentialCases {
                             .formatted(
                                     ROUNDS,
                                     isRoundTrip ? "roundtrip" : "throughput",
-                                    // gRPC's loop writes all that isReady admits, and so does this batch.
-                                    transport.equals("grpc") && !isRoundTrip ? "grpc?batchBytes=64k" : transport,
+                                    transport,
                                     bytes,
                                     pluginOption(transport),
                                     Math.max(2, TIME_PER_ROUND.dividedBy(peer.sampleTime())),
@@ -161,10 +189,20 @@ class PeersIT extends DifferentialCases {
         if (Double.isFinite(expectedCpu[0]) && (isRoundTrip || !transport.equals("websocket"))) {
             assertAtMost(compare("CPU time", expectedCpu, measuredCpu), LIMIT);
         }
-        assertAtMost(
-                isRoundTrip ? ratio : RatioEstimate.paired(measured, expected),
-                isRoundTrip && bytes == SMALL_BYTES && WITH_TIGHT_LIMIT.contains(transport) ? TIGHT_LIMIT : LIMIT);
-        if (!isRoundTrip) {
+        if (isRoundTrip) {
+            RatioEstimate mean = compare(row, Metrics.MEAN, rounds, PeerSample::meanNs);
+            RatioEstimate p99 = compare(row, Metrics.P99, rounds, PeerSample::p99Ns);
+            assertAtMost(ratio, bytes == SMALL_BYTES && WITH_TIGHT_LIMIT.contains(transport) ? TIGHT_LIMIT : LIMIT);
+            assertAtMost(mean, LIMIT);
+            // Four rounds rarely give a tail a narrow interval, so a wide one does not leave the case undecided.
+            assertThat(p99.low())
+                    .as("the lower confidence limit of p99, relative to the reference")
+                    .isLessThanOrEqualTo(P99_LIMIT);
+            return;
+        }
+        boolean isNearGrpcCase = transport.equals("grpc") && bytes >= GRPC_BYTES / 3 && bytes <= 3 * GRPC_BYTES;
+        assertAtMost(RatioEstimate.paired(measured, expected), isNearGrpcCase ? 1 / MIN_GRPC_RATE_RATIO : LIMIT);
+        if (bytes == SMALL_BYTES || !WITH_LARGER_BUFFERS.contains(transport)) {
             assertThat(ratio.low())
                     .as("Fizeau skips work that an application must do, or the reference is poor")
                     .isLessThanOrEqualTo(MAX_RATE_RATIO);
@@ -179,6 +217,11 @@ class PeersIT extends DifferentialCases {
             System.out.printf(
                     "  messages per packet, with ACKs: %.3g; the reference: %.3g%n", 1 / measured, 1 / expected);
         }
+    }
+
+    private static RatioEstimate compare(
+            Row row, Metric metric, List<List<PeerSample>> rounds, ToDoubleFunction<PeerSample> field) {
+        return compare(metric.id(), perRound(rounds, field, PeersIT::mean), perFork(row, metric));
     }
 
     private static RatioEstimate compare(String name, double[] expected, double[] measured) {
@@ -215,13 +258,9 @@ class PeersIT extends DifferentialCases {
         return DoubleStream.of(values).average().orElseThrow();
     }
 
-    /** Returns Fizeau's defaults, with a datagram that holds one batch or one message. */
+    /** Returns Aeron's defaults, except that a datagram of a stream holds one batch or one message, as in Fizeau. */
     private static String aeronUdpProperties(PeerLoad load, int bytes) {
-        int mtu = load == PeerLoad.BATCHED
-                ? Math.min(65_504, Math.max(load.batchBytes(), BitUtil.align(bytes + 32, 32)))
-                : 1408;
-        return "-Daeron.term.buffer.length=1m -Daeron.socket.so_rcvbuf=200k -Daeron.socket.so_sndbuf=200k -Daeron.mtu.length="
-                + mtu;
+        return load == PeerLoad.BATCHED ? "-Daeron.mtu.length=" + Math.min(65_504, load.batchBytes(bytes)) : "";
     }
 
     private static String aeron() {

@@ -15,15 +15,16 @@ public final class AeronIpcSample extends Peer {
 
     @Override
     void start(PeerLoad unused, int messageBytes) throws IOException {
-        String common = "-Daeron.threading.mode=SHARED -Daeron.ipc.mtu.length=65504 -Daeron.sample.messageLength="
-                + messageBytes
-                + " -Daeron.ipc.term.buffer.length=1m -Daeron.sample.exclusive.publications=true"
+        int messageCount = 400_000_000 / (1_000 + messageBytes);
+        String common = "-Daeron.threading.mode=SHARED -Daeron.sample.messageLength=" + messageBytes
+                + " -Daeron.sample.exclusive.publications=true"
                 + " -Daeron.sample.ping.channel=aeron:ipc -Daeron.sample.pong.channel=aeron:ipc"
-                + " -Daeron.sample.messages=" + 400_000_000 / (1_000 + messageBytes);
+                + " -Daeron.sample.warmup.messages=" + messageCount / 10
+                + " -Daeron.sample.messages=" + messageCount;
         java(classPath, common + " io.aeron.driver.MediaDriver");
         java(classPath, common + " io.aeron.samples.Pong");
         reporter = java(classPath, common + " io.aeron.samples.Ping");
-        awaitMedianNs();
+        awaitHistogram();
         for (int i = 0; i < WARM_UP_SAMPLES; i++) {
             sample();
         }
@@ -32,13 +33,15 @@ public final class AeronIpcSample extends Peer {
     @Override
     PeerSample sample() throws IOException {
         reporter.writeLine("y");
-        return new PeerSample(awaitMedianNs(), Double.NaN);
+        return awaitHistogram();
     }
 
-    private double awaitMedianNs() throws IOException {
+    private PeerSample awaitHistogram() throws IOException {
         double medianUs = reporter.await("^ *(\\S+) 0\\.50{11} ")[0];
+        double p99Us = reporter.await("^ *(\\S+) (?:0\\.99|1\\.0)")[0];
+        double meanUs = reporter.await("^#\\[Mean += +(\\S+),")[0];
         reporter.await("^#\\[Buckets");
-        return 1e3 * medianUs;
+        return new PeerSample(1e3 * medianUs, 1e3 * meanUs, 1e3 * p99Us, Double.NaN, Double.NaN);
     }
 
     @Override

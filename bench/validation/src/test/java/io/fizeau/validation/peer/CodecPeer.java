@@ -41,7 +41,7 @@ public final class CodecPeer extends Peer {
         loop.writeLine("");
         double[] sample = loop.await("^sample (\\S+) (\\S+) (\\S+) (\\S+)");
         samples.add(sample);
-        return new PeerSample(sample[3], Double.NaN);
+        return new PeerSample(sample[3]);
     }
 
     /** Returns the medians of the samples since the warm-up. */

@@ -13,6 +13,8 @@ public final class DirectLoop extends Peer {
     private static final int COUNT = 1;
     private static final int CPU = 2;
     private static final int MEDIAN = 3;
+    private static final int MEAN = 4;
+    private static final int P99 = 5;
 
     private final Path home;
     private final String name;
@@ -40,7 +42,7 @@ public final class DirectLoop extends Peer {
                         properties,
                         messageBytes,
                         isRoundTrip,
-                        load.batchBytes(),
+                        load.batchBytes(messageBytes),
                         Files.createTempFile(home, "credits", ""),
                         name);
         PeerProcess server = java(classPath, "-Dport=0 -Dcpu=" + CPUS.server().orElseThrow() + common);
@@ -91,6 +93,8 @@ public final class DirectLoop extends Peer {
         double messagesPerNs = perNs(server, serverEnd, COUNT);
         return new PeerSample(
                 isRoundTrip ? clientEnd[MEDIAN] : 1e9 * messagesPerNs,
+                clientEnd[MEAN],
+                clientEnd[P99],
                 (perNs(server, serverEnd, CPU) + perNs(client, clientEnd, CPU)) / messagesPerNs,
                 packets / (serverEnd[COUNT] - server[COUNT]));
     }
@@ -108,7 +112,7 @@ public final class DirectLoop extends Peer {
         if (side.process.isAlive()) {
             side.writeLine("");
         }
-        return side.await("^sample (\\S+) (\\S+) (\\S+) (\\S+)");
+        return side.await("^sample" + " (\\S+)".repeat(P99 + 1));
     }
 
     @Override

@@ -36,8 +36,7 @@ public final class Iperf3Stream extends Peer {
                         CPUS.client().orElseThrow(),
                         CPUS.server().orElseThrow())
                 .split(" ", -1)));
-        return new PeerSample(
-                client.await("(\\S+) Mbits/sec .*receiver")[0] * 1e6 / Byte.SIZE / messageBytes, Double.NaN);
+        return new PeerSample(client.await("(\\S+) Mbits/sec .*receiver")[0] * 1e6 / Byte.SIZE / messageBytes);
     }
 
     @Override
