@@ -50,7 +50,7 @@ final class QuicConnection extends LoopConnection {
     /** Upper bounds for the headers of a packet, and for what the library's last report of its window may have missed. */
     private static final int HEADER_BYTES = 100;
 
-    private static final int WINDOW_MARGIN_BYTES = 4 * QuicNode.MAX_DATAGRAM_BYTES;
+    private static final int WINDOW_MARGIN_BYTES = 4 * DatagramSize.MAX_BYTES;
 
     private final QuicNode node;
     private final boolean isServer;
@@ -265,7 +265,7 @@ final class QuicConnection extends LoopConnection {
                 unwrittenBytesByStream.setLong(index, unwrittenBytesByStream.getLong(index) - length);
                 hasSentSinceKeepAlive = true;
             });
-            uncheckedPackets += 1 + length / QuicNode.MAX_DATAGRAM_BYTES;
+            uncheckedPackets += 1 + length / DatagramSize.MAX_BYTES;
             isNearWindowLimit |= !write.isDone()
                     || stream.bytesBeforeUnwritable() <= WINDOW_MARGIN_BYTES + uncheckedPackets * HEADER_BYTES;
         }

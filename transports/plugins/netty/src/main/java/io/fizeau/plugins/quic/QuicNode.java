@@ -32,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class QuicNode extends LoopNode {
     private static final String APPLICATION_PROTOCOL = "fizeau";
 
-    /** Fits an MTU of 1,500 bytes, also with IPv6. The library's default is QUIC's minimum of 1,200 bytes. */
-    static final int MAX_DATAGRAM_BYTES = 1452;
-
     private static final int MAX_GSO_SEGMENTS = 10;
 
     private static final int KEEP_ALIVES_PER_LIVENESS = 5;
@@ -69,10 +66,11 @@ final class QuicNode extends LoopNode {
         final QuicSslContext tls = QuicSslContextBuilder.forServer(keys.keyManagers()[0], null)
                 .applicationProtocols(APPLICATION_PROTOCOL)
                 .build();
+        final int datagramBytes = DatagramSize.at(address.getAddress());
         final Channel socket = newSocket();
         final QuicListener listener = new QuicListener(this, socket, handler);
         socket.pipeline()
-                .addLast(configure(new QuicServerCodecBuilder(), tls)
+                .addLast(configure(new QuicServerCodecBuilder(), tls, datagramBytes)
                         .option(QuicChannelOption.SEGMENTED_DATAGRAM_PACKET_ALLOCATOR, segmentation())
                         .handler(listener.connectionInitializer())
                         .streamHandler(listener.streamInitializer())
@@ -92,7 +90,8 @@ final class QuicNode extends LoopNode {
         final InetSocketAddress remoteAddress = address.resolve();
         final Channel socket = newSocket();
         socket.pipeline()
-                .addLast(configure(new QuicClientCodecBuilder(), clientTls()).build());
+                .addLast(configure(new QuicClientCodecBuilder(), clientTls(), DatagramSize.toward(remoteAddress))
+                        .build());
         final QuicConnection connection = add(new QuicConnection(this, address, handler, false));
         connection.connect(socket, remoteAddress);
         return connection;
@@ -105,14 +104,15 @@ final class QuicNode extends LoopNode {
         return socket;
     }
 
-    private <B extends QuicCodecBuilder<B>> B configure(final B builder, final QuicSslContext tls) {
+    private <B extends QuicCodecBuilder<B>> B configure(
+            final B builder, final QuicSslContext tls, final int datagramBytes) {
         // The first keep-alive after the peer's death restarts the idle timer (RFC 9000, section 10.1).
         final long idleTimeoutNs = quic.liveness().toNanos() - keepAliveIntervalNs();
 
         return builder.sslContext(tls)
                 .maxIdleTimeout(idleTimeoutNs, TimeUnit.NANOSECONDS)
-                .maxSendUdpPayloadSize(MAX_DATAGRAM_BYTES)
-                .maxRecvUdpPayloadSize(MAX_DATAGRAM_BYTES)
+                .maxSendUdpPayloadSize(datagramBytes)
+                .maxRecvUdpPayloadSize(datagramBytes)
                 .initialMaxData(quic.windowBytes())
                 .initialMaxStreamDataBidirectionalLocal(quic.streamWindowBytes())
                 .initialMaxStreamDataBidirectionalRemote(quic.streamWindowBytes())
