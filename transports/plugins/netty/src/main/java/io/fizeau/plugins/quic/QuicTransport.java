@@ -56,8 +56,8 @@ public final class QuicTransport extends LoopTransport {
             .relieving(Relief.WINDOW);
     private static final Option<Integer> RECEIVE_BUFFER = StandardOptions.receiveBuffer(2 << 20);
     private static final Option<Integer> SEND_BUFFER = StandardOptions.sendBuffer(2 << 20);
-    private static final Option<QuicCongestionControl> CONGESTION_CONTROL =
-            Option.choice("cc", QuicCongestionControl.class, QuicCongestionControl.CUBIC, "congestion control");
+    private static final Option<QuicCongestionControl> CONGESTION_CONTROL = Option.choice(
+            "cc", QuicCongestionControl.class, QuicCongestionControl.CUBIC, "congestion control, without pacing");
     private static final Option<Boolean> GSO = Option.flag(
                     "gso", false, "UDP generic segmentation offload: several datagrams per system call; needs io=epoll")
             .relieving(Relief.SYSTEM_CALLS, true);
@@ -180,9 +180,9 @@ public final class QuicTransport extends LoopTransport {
                 context);
     }
 
+    /** Omits the library's BBR, which controls its rate by pacing: Netty ignores the send times that quiche gives its packets. */
     private enum QuicCongestionControl {
         RENO,
-        CUBIC,
-        BBR
+        CUBIC
     }
 }

@@ -98,6 +98,12 @@ class LoopTransportTest {
                 .hasMessageContaining(reason);
     }
 
+    @Test
+    void shouldRejectBbrWhichNettyDoesNotPace() {
+        assertThatThrownBy(() -> Transports.installed().resolve("quic?cc=bbr").guarantees())
+                .hasMessageContaining("reno, cubic");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"netty?clientAuth=true", "grpc?provider=jdk", "http1?resume=true"})
     void shouldRejectAnOptionOfTlsWithoutTls(String spec) {
