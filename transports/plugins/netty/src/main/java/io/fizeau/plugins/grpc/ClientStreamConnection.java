@@ -8,11 +8,12 @@ import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import org.agrona.DirectBuffer;
 
 /** The client side of a bidirectional stream. It opens when the call is ready, a round trip before the server's headers. */
 final class ClientStreamConnection extends StreamConnection {
     private final ManagedChannel channel;
-    private final ClientCall<byte[], byte[]> call;
+    private final ClientCall<DirectBuffer, DirectBuffer> call;
 
     ClientStreamConnection(
             final GrpcNode node,
@@ -38,7 +39,7 @@ final class ClientStreamConnection extends StreamConnection {
     }
 
     @Override
-    void sendMessage(final byte[] message) {
+    void sendMessage(final DirectBuffer message) {
         call.sendMessage(message);
     }
 
@@ -57,7 +58,7 @@ final class ClientStreamConnection extends StreamConnection {
         channel.shutdownNow();
     }
 
-    private final class CallListener extends ClientCall.Listener<byte[]> {
+    private final class CallListener extends ClientCall.Listener<DirectBuffer> {
         private boolean hasOpened;
 
         @Override
@@ -69,7 +70,7 @@ final class ClientStreamConnection extends StreamConnection {
         }
 
         @Override
-        public void onMessage(final byte[] message) {
+        public void onMessage(final DirectBuffer message) {
             onStreamMessage(message);
         }
 

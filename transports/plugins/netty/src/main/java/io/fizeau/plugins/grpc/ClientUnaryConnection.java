@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,10 +92,13 @@ final class ClientUnaryConnection extends GrpcConnection {
         if (isOrdered) {
             orderedCalls.add(listener);
         }
-        final ClientCall<byte[], byte[]> call = channel.newCall(EchoService.UNARY, CallOptions.DEFAULT);
+        final ClientCall<DirectBuffer, DirectBuffer> call = channel.newCall(EchoService.UNARY, CallOptions.DEFAULT);
         call.start(listener, new Metadata());
         call.request(1);
-        call.sendMessage(EchoService.copy(buffer, offset, length));
+        // A new call serialises later if its channel has just lost the connection.
+        final byte[] request = new byte[length];
+        buffer.getBytes(offset, request);
+        call.sendMessage(new UnsafeBuffer(request));
         call.halfClose();
     }
 
@@ -128,9 +132,9 @@ final class ClientUnaryConnection extends GrpcConnection {
     }
 
     /** The listener of one call. Confined to the event loop, unless the call fails. */
-    private final class UnaryCall extends ClientCall.Listener<byte[]> {
+    private final class UnaryCall extends ClientCall.Listener<DirectBuffer> {
         private final int length;
-        private byte @Nullable [] response;
+        private @Nullable DirectBuffer response;
         private boolean isComplete;
 
         UnaryCall(final int length) {
@@ -138,7 +142,7 @@ final class ClientUnaryConnection extends GrpcConnection {
         }
 
         @Override
-        public void onMessage(final byte[] message) {
+        public void onMessage(final DirectBuffer message) {
             response = message;
         }
 
@@ -165,7 +169,7 @@ final class ClientUnaryConnection extends GrpcConnection {
             requests.remove(length);
             callCount.decrementAndGet();
             if (response != null) {
-                dispatchMessage(response);
+                dispatchMessage(response.byteArray());
             }
         }
     }

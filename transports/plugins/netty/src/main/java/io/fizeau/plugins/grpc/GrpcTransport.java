@@ -25,12 +25,15 @@ public final class GrpcTransport extends OptionalTlsTransport {
             RpcType.STREAM,
             "one bidirectional stream per connection, or one unary call per request");
 
+    /** The limit of gRPC's auto-tuning. */
+    private static final int MAX_TUNED_WINDOW_BYTES = 8 << 20;
+
     private static final Option<Integer> WINDOW = Option.bytes(
                     "windowBytes",
                     1 << 20,
                     1 << 10,
                     1 << 28,
-                    "HTTP/2 flow control window; setting it, even to this value, disables auto-tuning")
+                    "HTTP/2 flow control window; unless set explicitly, gRPC enlarges it up to 8m")
             .relieving(Relief.WINDOW);
     private static final Option<CallbackExecutor> EXECUTOR = Option.choice(
                     "executor",
@@ -77,7 +80,7 @@ public final class GrpcTransport extends OptionalTlsTransport {
 
     @Override
     public int windowBytes(final Settings settings) {
-        return settings.get(WINDOW);
+        return settings.isExplicit(WINDOW) ? settings.get(WINDOW) : MAX_TUNED_WINDOW_BYTES;
     }
 
     @Override

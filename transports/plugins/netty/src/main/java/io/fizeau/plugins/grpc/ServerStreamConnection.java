@@ -5,22 +5,23 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import org.agrona.DirectBuffer;
 
 /**
  * The server side of a bidirectional stream. The status OK confirms that the handler has consumed all of the client's
  * messages; any other close has the status ABORTED.
  */
 final class ServerStreamConnection extends StreamConnection {
-    private final ServerCall<byte[], byte[]> call;
+    private final ServerCall<DirectBuffer, DirectBuffer> call;
 
     ServerStreamConnection(
-            final GrpcNode node, final ServerCall<byte[], byte[]> call, final ConnectionHandler handler) {
+            final GrpcNode node, final ServerCall<DirectBuffer, DirectBuffer> call, final ConnectionHandler handler) {
         super(node, UnaryAcceptor.peerOf(call.getAttributes()), handler, true);
         this.call = call;
     }
 
     /** Opens the connection, and returns the listener of its call. */
-    ServerCall.Listener<byte[]> start() {
+    ServerCall.Listener<DirectBuffer> start() {
         if (!lifecycle.isClosed()) {
             call.setOnReadyThreshold(READY_THRESHOLD_BYTES);
             call.sendHeaders(new Metadata());
@@ -36,7 +37,7 @@ final class ServerStreamConnection extends StreamConnection {
     }
 
     @Override
-    void sendMessage(final byte[] message) {
+    void sendMessage(final DirectBuffer message) {
         call.sendMessage(message);
     }
 
@@ -55,9 +56,9 @@ final class ServerStreamConnection extends StreamConnection {
         endOutput();
     }
 
-    private final class CallListener extends ServerCall.Listener<byte[]> {
+    private final class CallListener extends ServerCall.Listener<DirectBuffer> {
         @Override
-        public void onMessage(final byte[] message) {
+        public void onMessage(final DirectBuffer message) {
             onStreamMessage(message);
         }
 

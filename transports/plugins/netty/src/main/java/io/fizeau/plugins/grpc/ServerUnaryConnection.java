@@ -13,11 +13,12 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The server side of a client's unary calls. It delivers each request when it is complete, or else in call order. */
 final class ServerUnaryConnection extends RespondingConnection {
-    private static final byte[] EMPTY = {};
+    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
     private final Channel channel;
     private final boolean isOrdered;
@@ -34,7 +35,7 @@ final class ServerUnaryConnection extends RespondingConnection {
         this.isOrdered = node.ordersCalls();
     }
 
-    ServerCall.Listener<byte[]> startCall(final ServerCall<byte[], byte[]> call) {
+    ServerCall.Listener<DirectBuffer> startCall(final ServerCall<DirectBuffer, DirectBuffer> call) {
         final UnaryCall unaryCall = new UnaryCall(call);
         if (isOrdered) {
             waitingCalls.add(unaryCall);
@@ -45,7 +46,7 @@ final class ServerUnaryConnection extends RespondingConnection {
 
     @Override
     protected void respond(final DirectBuffer buffer, final int offset, final int length) {
-        dispatchedCalls.remove().respond(EchoService.copy(buffer, offset, length), new Metadata());
+        dispatchedCalls.remove().respond(new UnsafeBuffer(buffer, offset, length), new Metadata());
     }
 
     @Override
@@ -93,22 +94,22 @@ final class ServerUnaryConnection extends RespondingConnection {
                 !isPaused && head != null && head.request != null;
                 head = waitingCalls.peek()) {
             dispatchedCalls.add(waitingCalls.remove());
-            dispatchMessage(head.request);
+            dispatchMessage(head.request.byteArray());
         }
     }
 
     /** The listener of one call. */
-    private final class UnaryCall extends ServerCall.Listener<byte[]> {
-        private final ServerCall<byte[], byte[]> call;
-        private byte @Nullable [] receivedMessage;
-        private byte @Nullable [] request;
+    private final class UnaryCall extends ServerCall.Listener<DirectBuffer> {
+        private final ServerCall<DirectBuffer, DirectBuffer> call;
+        private @Nullable DirectBuffer receivedMessage;
+        private @Nullable DirectBuffer request;
 
-        UnaryCall(final ServerCall<byte[], byte[]> call) {
+        UnaryCall(final ServerCall<DirectBuffer, DirectBuffer> call) {
             this.call = call;
         }
 
         @Override
-        public void onMessage(final byte[] message) {
+        public void onMessage(final DirectBuffer message) {
             receivedMessage = message;
         }
 
@@ -129,7 +130,7 @@ final class ServerUnaryConnection extends RespondingConnection {
             dispatchClose(CloseReason.PEER_LOST);
         }
 
-        void respond(final byte[] message, final Metadata trailers) {
+        void respond(final DirectBuffer message, final Metadata trailers) {
             call.sendHeaders(new Metadata());
             call.sendMessage(message);
             call.close(Status.OK, trailers);

@@ -5,6 +5,7 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.SendStatus;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * One side of a bidirectional stream. It requests one message at a time, as gRPC's stubs do. A call is not thread-safe, so
@@ -14,12 +15,14 @@ abstract class StreamConnection extends GrpcConnection {
     /** The call's threshold for {@code isReady}, which then means that all messages are written to the socket. */
     static final int READY_THRESHOLD_BYTES = 1;
 
-    /** The limit of unwritten bytes: gRPC's default threshold for {@code isReady}. */
-    private static final int MAX_UNWRITTEN_BYTES = 32 << 10;
+    /** gRPC's default threshold for {@code isReady}. It limits the unwritten bytes, unless a batch is larger. */
+    private static final int DEFAULT_READY_THRESHOLD_BYTES = 32 << 10;
 
     private static final int GRPC_PREFIX_BYTES = 5;
 
     private final Object callLock = new Object();
+    private final UnsafeBuffer outbound = new UnsafeBuffer(0, 0); // guarded by callLock
+    private final int maxUnwrittenBytes;
     private volatile boolean isOutputEnded; // written under callLock
     private int unwrittenBytes; // an upper bound; sending thread only
     private volatile SendStatus closeStatus = SendStatus.BACK_PRESSURED; // written by the event loop
@@ -32,19 +35,22 @@ abstract class StreamConnection extends GrpcConnection {
             final ConnectionHandler handler,
             final boolean isAccepted) {
         super(node, remoteAddress, handler, isAccepted);
+        this.maxUnwrittenBytes =
+                Math.max(DEFAULT_READY_THRESHOLD_BYTES, node.settings().batchBytes());
     }
 
     abstract boolean isReady();
 
-    abstract void sendMessage(byte[] message);
+    /** Serialises a message at once, as every call does that has been ready. */
+    abstract void sendMessage(DirectBuffer message);
 
     abstract void requestMessage();
 
     /** Ends this side of the stream after the messages that were sent. */
     abstract void endStream();
 
-    final void onStreamMessage(final byte[] message) {
-        dispatchMessage(message);
+    final void onStreamMessage(final DirectBuffer message) {
+        dispatchMessage(message.byteArray());
         if (isPaused) {
             isRequestDeferred.set(true);
             requestIfResumed();
@@ -77,15 +83,15 @@ abstract class StreamConnection extends GrpcConnection {
         if (isReady()) {
             unwrittenBytes = 0;
         }
-        return unwrittenBytes < MAX_UNWRITTEN_BYTES ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
+        return unwrittenBytes < maxUnwrittenBytes ? SendStatus.ACCEPTED : SendStatus.BACK_PRESSURED;
     }
 
     @Override
     protected final void append(final DirectBuffer buffer, final int offset, final int length) {
-        final byte[] message = EchoService.copy(buffer, offset, length);
         synchronized (callLock) {
             if (!isOutputEnded) {
-                sendMessage(message);
+                outbound.wrap(buffer, offset, length);
+                sendMessage(outbound);
             }
         }
         unwrittenBytes += GRPC_PREFIX_BYTES + length;

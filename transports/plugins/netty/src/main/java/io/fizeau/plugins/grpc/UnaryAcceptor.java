@@ -16,6 +16,7 @@ import java.net.SocketAddress;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.DirectBuffer;
 
 /** Maps each HTTP/2 connection of a gRPC server to a {@link ServerUnaryConnection}. Confined to the event loop. */
 final class UnaryAcceptor extends ServerTransportFilter {
@@ -60,7 +61,7 @@ final class UnaryAcceptor extends ServerTransportFilter {
     }
 
     /** Returns the listener of a new call. */
-    ServerCall.Listener<byte[]> startCall(final ServerCall<byte[], byte[]> call) {
+    ServerCall.Listener<DirectBuffer> startCall(final ServerCall<DirectBuffer, DirectBuffer> call) {
         return Objects.requireNonNull(call.getAttributes().get(CONNECTION)).startCall(call);
     }
 }
