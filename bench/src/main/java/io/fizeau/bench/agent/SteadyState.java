@@ -29,6 +29,12 @@ public final class SteadyState {
      */
     private static final long MAX_SPAN_NS = TimeUnit.SECONDS.toNanos(2);
 
+    /**
+     * The JIT time beyond which the code is a large library, such as gRPC. Its rarer paths reach C2 over seconds, with pauses in
+     * between. So the evaluated windows must last as long as the excess, up to {@link #MAX_SPAN_NS}.
+     */
+    private static final long LARGE_CODE_JIT_NS = TimeUnit.SECONDS.toNanos(3);
+
     private static final int MIN_WINDOWS = 4;
     private static final double MAX_JIT_FRACTION = 0.03;
     private static final double MAX_SPEED_UP = 1.05;
@@ -36,7 +42,8 @@ public final class SteadyState {
     private final List<Window> windows = new ArrayList<>();
 
     private final long minOperations;
-    private long totalOperations; // written by addWindow
+    private long totalOperations; // written by addWindow, as is totalJitNs
+    private long totalJitNs;
 
     private record Window(long operations, long durationNs, long jitCpuNs) {}
 
@@ -58,6 +65,7 @@ public final class SteadyState {
     public void addWindow(final long operations, final long durationNs, final long jitCpuNs) {
         windows.add(new Window(operations, durationNs, jitCpuNs));
         totalOperations += operations;
+        totalJitNs += jitCpuNs;
     }
 
     /** Returns whether the latest windows show a steady state. */
@@ -72,7 +80,9 @@ public final class SteadyState {
             spanNs += window.durationNs();
             jitCpuNs += window.jitCpuNs();
             final boolean hasEnoughOperations = totalOperations >= minOperations && operations >= MIN_RECENT_OPERATIONS;
-            if (endIndex - firstIndex >= MIN_WINDOWS && (hasEnoughOperations || spanNs >= MAX_SPAN_NS)) {
+            final boolean isLongEnough =
+                    (hasEnoughOperations && spanNs >= totalJitNs - LARGE_CODE_JIT_NS) || spanNs >= MAX_SPAN_NS;
+            if (endIndex - firstIndex >= MIN_WINDOWS && isLongEnough) {
                 final int middleIndex = (firstIndex + endIndex) >>> 1;
                 return jitCpuNs <= Math.max((double) TOLERATED_JIT_NS, MAX_JIT_FRACTION * spanNs)
                         && maxRate(middleIndex, endIndex) <= MAX_SPEED_UP * maxRate(firstIndex, middleIndex);
