@@ -3,6 +3,7 @@ package peers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollDatagramChannel;
 import io.netty.handler.codec.quic.QuicChannel;
 import io.netty.handler.codec.quic.QuicClientCodecBuilder;
@@ -12,7 +13,7 @@ import io.netty.handler.codec.quic.QuicSslContextBuilder;
 import io.netty.handler.codec.quic.QuicStreamType;
 import java.net.InetSocketAddress;
 
-/** The handlers of {@link NettyLoop} on one QUIC stream. It sets only the limits for which the library's default is 0. */
+/** The handlers of {@link NettyLoop} on one QUIC stream. It sets only the limits for which the library's default is 0, and socket buffers that hold the window. */
 final class QuicLoop {
     private static final int WINDOW_BYTES = 2 << 20;
 
@@ -50,6 +51,8 @@ final class QuicLoop {
         return new Bootstrap()
                 .group(NettyLoop.LOOP)
                 .channel(EpollDatagramChannel.class)
+                .option(ChannelOption.SO_RCVBUF, WINDOW_BYTES)
+                .option(ChannelOption.SO_SNDBUF, WINDOW_BYTES)
                 .handler(codec.build())
                 .bind(Side.ADDRESS.getAddress(), 0)
                 .sync()
