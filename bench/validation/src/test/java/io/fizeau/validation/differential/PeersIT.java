@@ -173,10 +173,7 @@ class PeersIT extends DifferentialCases {
         System.out.println("  against " + peer + "; " + result.diagnosis().text());
 
         double[] measured = perFork(row, metric);
-        double[] expected = perRound(
-                rounds,
-                PeerSample::value,
-                isRoundTrip ? values -> Summary.of(values).median() : PeersIT::mean);
+        double[] expected = perRound(rounds, PeerSample::value, isRoundTrip ? PeersIT::median : PeersIT::mean);
         double[] measuredCpu = perFork(row, Metrics.CLIENT_CPU, Metrics.SERVER_CPU);
         double[] expectedCpu = perRound(rounds, PeerSample::cpuNs, PeersIT::mean);
         RatioEstimate ratio = compare(metric.id(), expected, measured);
@@ -190,8 +187,10 @@ class PeersIT extends DifferentialCases {
             assertAtMost(compare("CPU time", expectedCpu, measuredCpu), LIMIT);
         }
         if (isRoundTrip) {
-            RatioEstimate mean = compare(row, Metrics.MEAN, rounds, PeerSample::meanNs);
-            RatioEstimate p99 = compare(row, Metrics.P99, rounds, PeerSample::p99Ns);
+            RatioEstimate mean =
+                    compare("mean", perRound(rounds, PeerSample::meanNs, PeersIT::mean), perFork(row, Metrics.MEAN));
+            RatioEstimate p99 =
+                    compare("p99", perRound(rounds, PeerSample::p99Ns, PeersIT::median), perFork(row, Metrics.P99));
             assertAtMost(ratio, bytes == SMALL_BYTES && WITH_TIGHT_LIMIT.contains(transport) ? TIGHT_LIMIT : LIMIT);
             assertAtMost(mean, LIMIT);
             // Four rounds rarely give a tail a narrow interval, so a wide one does not leave the case undecided.
@@ -217,11 +216,6 @@ class PeersIT extends DifferentialCases {
             System.out.printf(
                     "  messages per packet, with ACKs: %.3g; the reference: %.3g%n", 1 / measured, 1 / expected);
         }
-    }
-
-    private static RatioEstimate compare(
-            Row row, Metric metric, List<List<PeerSample>> rounds, ToDoubleFunction<PeerSample> field) {
-        return compare(metric.id(), perRound(rounds, field, PeersIT::mean), perFork(row, metric));
     }
 
     private static RatioEstimate compare(String name, double[] expected, double[] measured) {
@@ -252,6 +246,10 @@ class PeersIT extends DifferentialCases {
                 .map(samples -> samples.stream().mapToDouble(field).toArray())
                 .mapToDouble(aggregate)
                 .toArray();
+    }
+
+    private static double median(double[] values) {
+        return Summary.of(values).median();
     }
 
     private static double mean(double[] values) {
