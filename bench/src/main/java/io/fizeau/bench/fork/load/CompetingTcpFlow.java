@@ -69,9 +69,10 @@ public final class CompetingTcpFlow implements AutoCloseable {
     public void start(final Duration delay) {
         final long startNs = System.nanoTime() + delay.toNanos();
         PinnedThreads.newDaemon("competing-sender", () -> {
-            parkUntil(startNs);
-            send();
-        }).start();
+                    parkUntil(startNs);
+                    send();
+                })
+                .start();
     }
 
     /** Starts to send, and returns once the flow has had a head start. Call it once, in place of {@link #start}. */

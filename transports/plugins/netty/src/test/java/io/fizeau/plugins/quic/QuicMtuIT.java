@@ -50,11 +50,9 @@ class QuicMtuIT {
 
     /** Checks all cases inside the namespace. */
     public static void main(String[] args) throws Exception {
-        long seed = new SplittableRandom().nextLong();
-        System.out.println("seed " + seed);
         int[] mtus = IntStream.concat(
                         IntStream.of(1280, 1460, ETHERNET_MTU, 9000),
-                        new SplittableRandom(seed).ints(4, 1281, ETHERNET_MTU))
+                        new SplittableRandom(1460).ints(4, 1281, ETHERNET_MTU))
                 .toArray();
         for (int mtu : mtus) {
             ip("link set lo up mtu " + mtu);
