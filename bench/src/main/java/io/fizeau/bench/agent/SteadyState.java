@@ -30,10 +30,10 @@ public final class SteadyState {
     private static final long MAX_SPAN_NS = TimeUnit.SECONDS.toNanos(2);
 
     /**
-     * The JIT time beyond which the code is a large library, such as gRPC. Its rarer paths reach C2 over seconds, with pauses in
-     * between. So the evaluated windows must last as long as the excess, up to {@link #MAX_SPAN_NS}.
+     * The rarer paths of a large library, such as gRPC, reach C2 over seconds, with pauses in between. So the evaluated windows must
+     * last this fraction of the JIT time so far, up to {@link #MAX_SPAN_NS}.
      */
-    private static final long LARGE_CODE_JIT_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final double MIN_SPAN_PER_JIT_TIME = 0.25;
 
     private static final int MIN_WINDOWS = 4;
     private static final double MAX_JIT_FRACTION = 0.03;
@@ -81,7 +81,7 @@ public final class SteadyState {
             jitCpuNs += window.jitCpuNs();
             final boolean hasEnoughOperations = totalOperations >= minOperations && operations >= MIN_RECENT_OPERATIONS;
             final boolean isLongEnough =
-                    (hasEnoughOperations && spanNs >= totalJitNs - LARGE_CODE_JIT_NS) || spanNs >= MAX_SPAN_NS;
+                    (hasEnoughOperations && spanNs >= MIN_SPAN_PER_JIT_TIME * totalJitNs) || spanNs >= MAX_SPAN_NS;
             if (endIndex - firstIndex >= MIN_WINDOWS && isLongEnough) {
                 final int middleIndex = (firstIndex + endIndex) >>> 1;
                 return jitCpuNs <= Math.max((double) TOLERATED_JIT_NS, MAX_JIT_FRACTION * spanNs)

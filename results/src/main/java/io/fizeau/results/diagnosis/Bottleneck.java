@@ -19,7 +19,7 @@ public enum Bottleneck {
     /** The work of the sending thread. */
     SENDER("sender", "reduce its work per message"),
     /** The work of the receiving thread. */
-    RECEIVER("receiver", "make it consume faster, or change the flow control"),
+    RECEIVER("receiver", "make it consume faster, or send to it more slowly"),
     /** An HTTP server's work, or its waiting. */
     SERVER("server", "profile the server"),
     /** Fizeau's HTTP client, so the server can do more. */

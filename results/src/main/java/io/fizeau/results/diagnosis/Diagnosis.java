@@ -192,6 +192,9 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
     /** Returns what a user can do about this diagnosis of a row, if no setting relieves it. */
     public String nextStep(final Row row) {
         if (!WorkloadLabel.isRequest(row.key().params())) {
+            if (bottleneck == Bottleneck.LOSS && isLimitedByBuffer(row, false)) {
+                return "raise receiveBuffer, or send smaller bursts";
+            }
             return ofMedian(row).filter(this::hasBusyThread).isPresent()
                     ? "find the hot spots with 'fizeau run --flamegraph'"
                     : bottleneck.nextStep();

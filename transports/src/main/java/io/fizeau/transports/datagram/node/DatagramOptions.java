@@ -26,7 +26,7 @@ import java.util.OptionalInt;
  */
 record DatagramOptions(SessionSettings session, int receiveBufferBytes, int sendBufferBytes) {
     private static final int MAX_MTU_BYTES = 65_507;
-    private static final int MIN_DERIVED_WINDOW = 16;
+    private static final int MIN_DERIVED_WINDOW = 4;
     private static final int MIN_WINDOW = 2;
     private static final int MAX_WINDOW = 16_384;
 

@@ -285,7 +285,7 @@ public final class ImpairedPath {
     }
 
     private void depart(final int slot, final long departureNs) {
-        final long releaseNs = departureNs + delays.delayNs(departureNs - firstPacketNs);
+        final long releaseNs = departureNs + delays.nextDelayNs(departureNs - firstPacketNs);
         if (releaseNs - lastReleaseNs > 0) {
             lastReleaseNs = releaseNs;
         }

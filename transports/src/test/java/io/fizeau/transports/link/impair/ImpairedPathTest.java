@@ -160,6 +160,27 @@ class ImpairedPathTest {
         checkJitter(delayUs, jitterUs, seed, Math.round(1_000.0 * jitterUs * Math.pow(10, random.nextDouble(-1.3, 1))));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {20, 200, 1_000, 3_000, 6_000, 12_000})
+    void shouldJitterAlikeIfThePathIsSometimesEmpty(final int intervalUs) {
+        checkJitter(5_000, 5_000, 7, 1_000L * intervalUs);
+        checkJitter(5_000, 4_000, 8, 1_000L * intervalUs);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5, 8, 10})
+    void shouldGiveAClosedLoopTheMeanDelay(final int jitterMs) {
+        final DelayProcess delays = new DelayProcess(
+                Impairment.parse("delay=10ms:jitter=" + jitterMs + "ms").toServer(), jitterMs);
+        final int count = 20_000;
+        long nowNs = 0;
+        for (int i = 0; i < count; i++) {
+            nowNs += delays.nextDelayNs(nowNs);
+        }
+
+        assertThat((double) nowNs / count).isCloseTo(10.0 * MS, within(0.02 * jitterMs * MS));
+    }
+
     /** Sends for 4,000 times the range of the delay, so that the mean is within about 1% of the jitter. */
     private void checkJitter(final int delayUs, final int jitterUs, final long seed, final long intervalNs) {
         final Simulation simulation = new Simulation("delay=" + delayUs + "us:jitter=" + jitterUs + "us:seed=" + seed);
