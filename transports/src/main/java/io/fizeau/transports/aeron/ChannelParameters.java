@@ -42,7 +42,9 @@ final class ChannelParameters {
                 final Set<String> supportedNames = new TreeSet<>(forwardedNames);
                 supportedNames.addAll(equivalentOptions.keySet());
                 throw TransportException.badRequest("channel parameter '" + parameter
-                        + (nameAndValue.length < 2 ? "' is not name=value: join parameters with '|'" : "' is not supported")
+                        + (nameAndValue.length < 2
+                                ? "' is not name=value: join parameters with '|'"
+                                : "' is not supported")
                         + ". These keep the transport's guarantees: "
                         + String.join(", ", supportedNames));
             }

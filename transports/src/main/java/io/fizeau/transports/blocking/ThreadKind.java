@@ -63,7 +63,8 @@ public enum ThreadKind {
             return START_VIRTUAL_THREAD != null
                     ? Availability.available()
                     : Availability.unavailable("virtual threads need JDK " + MIN_JDK + " or later, and this is "
-                            + Runtime.version().feature() + ": run it on a later one, as --java does, or with threads=platform");
+                            + Runtime.version().feature()
+                            + ": run it on a later one, as --java does, or with threads=platform");
         }
 
         static Thread start(final Runnable task) {

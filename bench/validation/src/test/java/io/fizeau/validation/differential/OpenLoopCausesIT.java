@@ -19,7 +19,7 @@ class OpenLoopCausesIT extends DifferentialCases {
     Map<String, Executable> fixedCases() {
         return Map.of(
                 "burst-overflows",
-                () -> assertCause(burst("udp?receiveBuffer=208k", 1000, 20), Bottleneck.LOSS),
+                this::checkAdviceOnAnOverflow,
                 "burst-queues",
                 () -> assertCause(burst("tcp-nio", 1000, 20), Bottleneck.RECEIVER),
                 "blocked-event-loop",
@@ -56,6 +56,12 @@ class OpenLoopCausesIT extends DifferentialCases {
             default ->
                 checkCause(underQuota(random.nextDouble(1.2, 1.7), random.nextInt(1000, 10_000)), Bottleneck.CPU_QUOTA);
         }
+    }
+
+    private void checkAdviceOnAnOverflow() throws Exception {
+        CommandResult result = burst("udp?receiveBuffer=208k", 1000, 20);
+        assertCause(result, Bottleneck.LOSS);
+        assertThat(result.diagnosis().nextStep(result.row())).contains("receiveBuffer");
     }
 
     private CommandResult burst(String spec, int size, int serviceUs) throws Exception {
