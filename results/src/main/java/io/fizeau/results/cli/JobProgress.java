@@ -45,14 +45,15 @@ final class JobProgress {
         try {
             final Process squeue = new ProcessBuilder(
                             "squeue", "--noheader", "--jobs=" + String.join(",", jobIds), "--format=%i %T %R")
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .redirectErrorStream(true)
                     .start();
             final List<String> lines = new String(squeue.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .toList();
-            return squeue.waitFor() != 0 || lines.isEmpty()
-                    ? List.of("none is pending or running: see the logs in the run folder")
-                    : lines;
+            if (squeue.waitFor() != 0) { // also if Slurm has forgotten the jobs
+                return List.of("unknown (" + String.join(" ", lines) + "): see the logs in the run folder");
+            }
+            return lines.isEmpty() ? List.of("none is pending or running: see the logs in the run folder") : lines;
         } catch (final IOException e) {
             return List.of("unknown: " + e.getMessage());
         } catch (final InterruptedException e) {

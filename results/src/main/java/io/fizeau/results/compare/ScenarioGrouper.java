@@ -71,10 +71,11 @@ final class ScenarioGrouper {
     /**
      * Returns the scenarios in the order of the tables.
      *
-     * @param baseline a variant, a value of a compared parameter or the name of a row; empty for the run's own baseline.
+     * @param name a variant, a value of a compared parameter or the name of a row; empty for the run's own baseline.
      * @throws ResultsException if no row matches the baseline.
      */
-    static List<Scenario> group(final Run run, final String baseline) {
+    static List<Scenario> group(final Run run, final String name) {
+        final String baseline = name.isEmpty() ? "" : findBaseline(run, name).orElse(name);
         final ScenarioGrouper grouper = new ScenarioGrouper(run, baseline);
         final Map<SuiteDescriptor, Map<RowKey, List<Row>>> bySuite = new LinkedHashMap<>();
         for (final Row row : run.rows()) {
@@ -105,8 +106,21 @@ final class ScenarioGrouper {
 
     /** Returns whether {@link #group} accepts a baseline. */
     static boolean hasBaseline(final Run run, final String baseline) {
-        return JmhBaseline.byName(run).containsKey(baseline)
-                || new ScenarioGrouper(run, "").baselineNames(group(run, "")).contains(baseline);
+        return findBaseline(run, baseline).isPresent();
+    }
+
+    /** Returns the full name of a baseline. Only a transport can be abbreviated. */
+    private static Optional<String> findBaseline(final Run run, final String name) {
+        final Set<String> names = new ScenarioGrouper(run, "").baselineNames(group(run, ""));
+        names.addAll(JmhBaseline.byName(run).keySet());
+        return names.contains(name)
+                ? Optional.of(name)
+                : BaselineNames.match(
+                        name,
+                        run.rows().stream()
+                                .map(row -> row.key().transport())
+                                .filter(names::contains)
+                                .toList());
     }
 
     private Set<String> baselineNames(final List<Scenario> scenarios) {

@@ -20,6 +20,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunEvaluationTest {
     @TempDir
@@ -39,6 +41,22 @@ class RunEvaluationTest {
 
         assertThat(pairs(""))
                 .containsExactly("tcp-blocking/aeron-udp", "aeron-udp?mtu=8192/aeron-udp", "tcp-nio/aeron-udp");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"netty, netty?tls=true", "udp, udp", "quic, quic+lz4", "uds+lz4, uds?wait=select+lz4"})
+    void shouldFindTheOnlyTransportThatABaselineAbbreviates(String name, String spec) {
+        transports("tcp-nio", "netty?tls=true", "udp?mtu=512", "udp", "quic+lz4", "uds", "uds?wait=select+lz4");
+
+        assertThat(pairs(name)).hasSize(6).allMatch(pair -> pair.endsWith('/' + spec));
+    }
+
+    @Test
+    void shouldRejectAnAmbiguousOrPartialBaseline() {
+        transports("tcp-nio", "netty?tls=true", "netty?wait=select");
+
+        assertThatThrownBy(() -> pairs("netty")).hasMessageContainingAll("netty?tls=true", "netty?wait=select");
+        assertThatThrownBy(() -> pairs("tcp")).hasMessageContaining("is not in this run");
     }
 
     @Test

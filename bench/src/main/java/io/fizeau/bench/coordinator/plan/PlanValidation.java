@@ -30,6 +30,7 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.RequestOptions;
 import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.cli.CommandErrors;
+import io.fizeau.results.compare.BaselineNames;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
@@ -428,9 +429,11 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                     .toList();
             measuredValues.addAll(values);
         }
-        return measuredValues.stream()
-                .filter(value -> value.equals(requestedBaseline) || value.equals(canonicalSpec(requestedBaseline)))
-                .findFirst()
+        return BaselineNames.match(
+                        measuredValues.contains(requestedBaseline)
+                                ? requestedBaseline
+                                : canonicalSpec(requestedBaseline),
+                        measuredValues)
                 .orElseThrow(() -> new ExperimentException(
                         "baseline",
                         "--baseline " + requestedBaseline + " is not measured in this run"

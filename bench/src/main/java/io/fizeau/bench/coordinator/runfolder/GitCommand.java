@@ -16,6 +16,26 @@ public final class GitCommand {
 
     private GitCommand() {}
 
+    /** A command that has ended with an error. The message quotes git's reason on one line. */
+    public static final class Failure extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final int exitStatus;
+
+        private Failure(final String command, final int exitStatus, final String reason) {
+            super("git " + command + " failed"
+                    + (reason.isBlank()
+                            ? " with exit status " + exitStatus
+                            : ": " + reason.strip().replaceAll("[\\s\\p{Cntrl}]+", " ")));
+            this.exitStatus = exitStatus;
+        }
+
+        /** Returns git's exit status. */
+        public int exitStatus() {
+            return exitStatus;
+        }
+    }
+
     /**
      * Runs a read-only git command and returns its output, stripped of surrounding whitespace.
      *
@@ -26,22 +46,29 @@ public final class GitCommand {
             throws IOException, InterruptedException {
         final ProcessBuilder builder = new ProcessBuilder("git", "--no-optional-locks", "-C", workingTree.toString());
         builder.command().addAll(List.of(arguments));
-        withoutInheritedRepository(builder).redirectError(ProcessBuilder.Redirect.DISCARD);
-        // Redirects to a file, so that a hung git cannot block this thread in a read.
+        withoutInheritedRepository(builder);
+        // Redirects to files, so that a hung git cannot block this thread in a read.
         final Path outputFile = Files.createTempFile("fizeau-git", ".txt");
+        final Path errorFile = Files.createTempFile("fizeau-git", ".txt");
         try {
-            final Process process = builder.redirectOutput(outputFile.toFile()).start();
+            final Process process = builder.redirectOutput(outputFile.toFile())
+                    .redirectError(errorFile.toFile())
+                    .start();
             process.getOutputStream().close();
             if (!process.waitFor(TIMEOUT_S, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new IOException("git " + arguments[0] + " took longer than " + TIMEOUT_S + " s");
             }
             if (process.exitValue() != 0) {
-                throw new IOException("git " + arguments[0] + " failed with exit status " + process.exitValue());
+                throw new Failure(
+                        arguments[0],
+                        process.exitValue(),
+                        new String(Files.readAllBytes(errorFile), StandardCharsets.UTF_8));
             }
             return Files.readString(outputFile, StandardCharsets.UTF_8).strip();
         } finally {
             Files.deleteIfExists(outputFile);
+            Files.deleteIfExists(errorFile);
         }
     }
 

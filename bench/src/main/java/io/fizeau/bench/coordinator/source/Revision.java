@@ -59,6 +59,12 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
 
     private static final String FIZEAU_BUILD =
             "JAVA_HOME=\"$FIZEAU_JAVA_HOME\" sh ./mvnw -B -ntp -Dfast -pl bench -am package";
+    /** Changes with the way in which a tree is checked out, so that no other is taken from the cache. */
+    private static final int CHECKOUT_VERSION = 2;
+
+    /** The exit status of {@code git rev-parse --verify --quiet} if the repository is usable. */
+    private static final int NO_SUCH_REVISION = 1;
+
     private static final int PLAIN_PROGRESS_INTERVAL_S = 10;
     private static final int MAX_REASON_LENGTH = 180;
 
@@ -106,8 +112,8 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         final String commit = commit(name, root);
         final ClassPath relativeCode =
                 code.map(path -> RevisionTree.within(root, path).orElseGet(() -> realPath(path)));
-        final String buildHash =
-                Integer.toHexString(Objects.hash(String.valueOf(root.getFileName()), relativeCode.toString(), command));
+        final String buildHash = Integer.toHexString(
+                Objects.hash(String.valueOf(root.getFileName()), relativeCode.toString(), command, CHECKOUT_VERSION));
         return new Revision(
                 name, commit, root, relativeCode, command, realPath(cache).resolve(commit + '-' + buildHash));
     }
@@ -134,9 +140,13 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         try {
             return GitCommand.run(root, "rev-parse", "--verify", "--quiet", "--end-of-options", name + "^{commit}");
         } catch (final IOException e) {
+            if (!(e instanceof GitCommand.Failure failure) || failure.exitStatus() != NO_SUCH_REVISION) {
+                throw ExternalBuild.unusableBuildError(
+                        name, "is no existing jar, and cannot be looked up as a revision: " + e.getMessage(), e);
+            }
             throw ExternalBuild.unusableBuildError(
                     name,
-                    "is neither an existing jar nor a revision of this repository (" + e.getMessage() + ')'
+                    "is neither an existing jar nor a revision of this repository"
                             + (Files.exists(root.resolve(".git/shallow"))
                                     ? "; the checkout is shallow, so fetch it first"
                                     : ""),
@@ -223,35 +233,63 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
             final Path clone,
             final String hash)
             throws IOException, InterruptedException {
-        // A partial clone fetches the files that it lacks only for itself, when it reads them.
-        run(workspace, terminal, git(repository, "diff-tree", "-r", "--shortstat", "HEAD", hash));
         run(workspace, terminal, git(repository, "clone", "-q", "--shared", "--no-checkout", ".", clone.toString()));
+        run(workspace, terminal, writeFiles(repository, clone, hash));
         if (Files.exists(clone.resolve(".git/shallow"))) {
             // The clone of a shallow repository shares no objects, and has only those of its local branches.
             run(workspace, terminal, git(clone, "fetch", "-q", "--depth=1", "origin", hash));
         }
-        run(workspace, terminal, git(clone, "checkout", "-q", "--detach", hash));
-        final Optional<String> missing =
-                GitCommand.run(clone, "ls-files", "--deleted").lines().findFirst();
-        if (missing.isPresent()) {
-            throw new IOException(
-                    "the repository lacks the content of " + missing.get() + ": clone it without --filter");
-        }
+        run(workspace, terminal, git(clone, "update-ref", "--no-deref", "HEAD", hash));
         for (final MatchResult submodule : SUBMODULE
                 .matcher(GitCommand.run(clone, "ls-files", "--stage", "-z"))
                 .results()
                 .toList()) {
             final Path checkedOut = repository.resolve(submodule.group(2));
             if (Files.exists(checkedOut.resolve(".git"))) {
+                requireCommit(checkedOut, submodule.group(1));
                 checkOut(workspace, terminal, checkedOut, clone.resolve(submodule.group(2)), submodule.group(1));
             }
         }
     }
 
+    private static void requireCommit(final Path submodule, final String hash)
+            throws IOException, InterruptedException {
+        try {
+            GitCommand.run(submodule, "cat-file", "-e", hash + "^{commit}");
+        } catch (final GitCommand.Failure e) {
+            throw new IOException(
+                    "a submodule lacks its commit (" + e.getMessage() + "): run git -C "
+                            + ShellCommand.quoted(submodule.toString()) + " fetch origin " + hash,
+                    e);
+        }
+    }
+
+    /**
+     * Lets the user's repository write the files and the index of its clone. Only that repository has the settings and the data of
+     * its filters, such as Git LFS, and the remote from which they and a partial clone fetch what they lack.
+     */
+    private static ProcessBuilder writeFiles(final Path repository, final Path clone, final String hash)
+            throws IOException, InterruptedException {
+        final ProcessBuilder builder = git(
+                clone,
+                "--git-dir=" + GitCommand.run(repository, "rev-parse", "--absolute-git-dir"),
+                "--work-tree=" + clone);
+        for (final String setting : List.of(
+                "core.sparseCheckout=false",
+                "core.splitIndex=false",
+                "core.fsmonitor=false",
+                "core.hooksPath=" + clone.resolve(".git/hooks"))) {
+            builder.command().addAll(List.of("-c", setting));
+        }
+        builder.command().addAll(List.of("read-tree", "--reset", "-u", "--no-recurse-submodules", hash));
+        builder.environment().put("GIT_INDEX_FILE", clone.resolve(".git/index").toString());
+        return builder;
+    }
+
     private static ProcessBuilder git(final Path repository, final String... arguments) {
         final ProcessBuilder builder = new ProcessBuilder("git", "-C", repository.toString());
         builder.command().addAll(List.of(arguments));
-        return builder;
+        return GitCommand.withoutInheritedRepository(builder);
     }
 
     private ProcessBuilder build(final Path clone, final Optional<String> shellCommand) throws IOException {
@@ -263,7 +301,7 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         build.environment().put("FIZEAU_JAVA_HOME", System.getProperty("java.home"));
         // The user's next build would otherwise use the revision's snapshots.
         build.environment().merge("MAVEN_OPTS", "-Dmaven.install.skip=true", (old, added) -> old + ' ' + added);
-        return build;
+        return GitCommand.withoutInheritedRepository(build);
     }
 
     /** Returns the command that builds the outermost project above the jar from the root, and writes the files that it needs. */
@@ -424,9 +462,8 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
 
     private void run(final TemporaryWorkspace workspace, final Terminal terminal, final ProcessBuilder builder)
             throws IOException, InterruptedException {
-        final Process process = workspace.start(GitCommand.withoutInheritedRepository(builder)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())));
+        final Process process = workspace.start(
+                builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())));
         for (long seconds = 1; !process.waitFor(1, TimeUnit.SECONDS); seconds++) {
             terminal.showElapsed("building", seconds, PLAIN_PROGRESS_INTERVAL_S);
         }

@@ -349,6 +349,58 @@ class RevisionTest {
         }
     }
 
+    /** Like Git LFS or git-crypt, the filter is set up for one repository, and keeps its data there. */
+    @Test
+    void shouldCheckOutARevisionWithTheFiltersOfItsRepository() throws Exception {
+        Files.writeString(tree.resolve(".git/content"), "the data");
+        git("config", "filter.store.clean", "cat >/dev/null; echo pointer");
+        git("config", "filter.store.smudge", "cat >/dev/null; cat \"$(git rev-parse --absolute-git-dir)/content\"");
+        commit("attributes", ".gitattributes", "*.bin filter=store\n");
+        commit("data", "input.bin", "the data");
+        git("sparse-checkout", "set", "--no-cone", "/bench");
+        byte[] index = Files.readAllBytes(tree.resolve(".git/index"));
+
+        Revision revision =
+                Revision.ofJar("HEAD", ClassPath.parse("bench").map(tree::resolve), "git rev-parse HEAD >head", cache);
+        revision.buildClassPath(terminal);
+
+        assertThat(revision.tree().root().resolve("input.bin")).hasContent("the data");
+        assertThat(revision.tree().root().resolve("head")).hasContent(revision.commit());
+        assertThat(tree.resolve(".git/index")).hasBinaryContent(index);
+    }
+
+    @Test
+    void shouldNameTheCommitThatASubmoduleLacks() throws Exception {
+        String missing = "1".repeat(40);
+        GitCommand.run(Files.createDirectory(tree.resolve("dep")), "init", "-q");
+        git("update-index", "--add", "--cacheinfo", "160000," + missing + ",dep");
+        git(
+                "-c",
+                "user.name=t",
+                "-c",
+                "user.email=t@example.org",
+                "-c",
+                "commit.gpgsign=false",
+                "commit",
+                "-qm",
+                "dep");
+
+        assertThatThrownBy(() -> Revision.ofJar("HEAD", ClassPath.parse("bench").map(tree::resolve), "true", cache)
+                        .buildClassPath(terminal))
+                .hasMessageContaining("fetch origin " + missing);
+    }
+
+    @Test
+    void shouldQuoteWhyGitCannotReadTheRepository() throws Exception {
+        Files.writeString(tree.resolve(".git/config"), "[unfinished");
+
+        assertThatThrownBy(() -> Revision.find("HEAD", tree, cache))
+                .message()
+                .contains(".git/config")
+                .doesNotContain("neither")
+                .hasLineCount(1);
+    }
+
     @Test
     void shouldCheckOutAllFilesOfARevisionInAPartialClone() throws Exception {
         commit("old", "source", "old");
