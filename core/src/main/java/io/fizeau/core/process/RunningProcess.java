@@ -33,13 +33,14 @@ public final class RunningProcess implements AutoCloseable {
      * Runs the command {@code $1} in its own process group, and ends that group at the end of standard input, or when
      * the command exits. It then deletes the directory {@code $2}. The command's shell outlives SIGTERM to reap the program, which a container's init may not do.
      * Signals are ignored only after the start, because a child would inherit that. Systems without {@code
-     * setsid} have a shell whose job control works without a terminal.
+     * setsid} have a shell whose job control works without a terminal. It is turned off again, or {@code wait} would also return when the command is suspended.
      */
     private static final String SUPERVISOR = """
             exec 3<&0 </dev/null
             script="trap exit TERM; $1"
             if command -v setsid >/dev/null; then setsid sh -c "$script" 3<&- & else set -m; sh -c "$script" 3<&- & fi
             group=$!
+            set +m
             exec 4>&1 >/dev/null 2>&1
             trap '' INT HUP TERM
             stop() {

@@ -83,6 +83,23 @@ class RunningProcessIT {
         }
     }
 
+    /** Without setsid, as on macOS, the supervisor uses job control, which also reports a suspended child. */
+    @Test
+    void shouldSurviveBeingSuspended() throws Exception {
+        try (RunningProcess process = start("echo $PPID; echo $$; echo ready; exec sleep 60; : {port}")) {
+            String pids = output.get(1) + ' ' + output.get(0);
+            String script =
+                    "for i in 1 2 3 4 5 6 7 8 9 10; do kill -STOP %s && sleep 0.02 && kill -CONT %<s && sleep 0.02 || exit; done";
+
+            assertThat(new ProcessBuilder("sh", "-c", script.formatted(pids))
+                            .start()
+                            .waitFor())
+                    .isZero();
+            assertThat(process.version()).isEmpty();
+            assertThat(exits).isEmpty();
+        }
+    }
+
     @Test
     void shouldKillAChildThatIgnoresSigterm() {
         start("sh -c 'trap \"\" TERM; echo $$; echo ready; exec sleep 60' & wait; : {port}")
