@@ -21,8 +21,11 @@ public final class RequestOptions {
     /** The counter of the requests that have ended. */
     public static final String REQUESTS = "requests";
 
-    /** The counter of the requests that were sent again, because the server closed a connection unannounced. Absent if there are none. */
+    /** The counter of the requests that were sent again, because the server refused them or closed a connection unannounced. Absent if there are none. */
     public static final String UNANSWERED = "unanswered";
+
+    /** The counter with the sum of the times from the send of a request to the head of its response, in nanoseconds. */
+    public static final String FIRST_BYTE_NS = "firstByteNs";
 
     /** The prefix of the counters of failed requests. The kind of failure follows, as a phrase for the user. */
     public static final String FAILED = "failed:";

@@ -19,11 +19,6 @@ import java.util.stream.Stream;
 public final class ForkMetrics {
     /** The allocation of the client threads while messages were in flight, in bytes per message. */
     public static final String CLIENT_ALLOCATION = "client:alloc.norm";
-    /**
-     * The allocation of the whole JVM from JMH's {@code -prof gc}, in bytes per operation. The fallback for
-     * {@link #CLIENT_ALLOCATION}.
-     */
-    public static final String JVM_ALLOCATION = "gc.alloc.rate.norm";
     /** The allocation reported by the server, in bytes per operation. */
     public static final String SERVER_ALLOCATION = "server:alloc.norm";
 
@@ -96,17 +91,9 @@ public final class ForkMetrics {
         return fork.secondary(label).map(ForkData::median).orElse(Double.NaN);
     }
 
-    /** Returns the client's allocation in bytes per message, or NaN if unknown. */
-    public static double clientAllocation(final ForkResult fork) {
-        final double clientThreadBytes = secondary(fork, CLIENT_ALLOCATION);
-        return Double.isNaN(clientThreadBytes) && !hasLoadGenerator(fork)
-                ? secondary(fork, JVM_ALLOCATION)
-                : clientThreadBytes;
-    }
-
     /**
      * Returns whether the fork ran a load generator. If so, the generator's histograms and reports dominate
-     * {@link #JVM_ALLOCATION}.
+     * {@link Metrics#JVM_ALLOCATION}.
      */
     static boolean hasLoadGenerator(final ForkResult fork) {
         return Stream.of("client:cpu.norm", "server:messages", "service:max")

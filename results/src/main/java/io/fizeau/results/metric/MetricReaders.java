@@ -54,7 +54,7 @@ public final class MetricReaders {
             case "missing" -> OpenLoopMetrics::missingCount;
             case "model:goodput" -> modelValue(row);
             case "model:ratio" -> modelRatio(row);
-            default -> secondary(id, metric.unit());
+            default -> secondary(row, id, metric.unit());
         };
     }
 
@@ -73,10 +73,13 @@ public final class MetricReaders {
                 : rate;
     }
 
-    private static ForkMetric secondary(final String label, final String unit) {
+    private static ForkMetric secondary(final Row row, final String label, final String unit) {
         if (label.matches(".*:(p\\d{1,2}(\\.\\d+)?|max)")) {
             final int colon = label.lastIndexOf(':');
             return new Percentile(label.substring(0, colon), label.substring(colon + 1));
+        }
+        if (JmhScores.isForeign(row, label)) {
+            return JmhScores.reader(label);
         }
         if (unit.equals("#")) {
             return fork -> fork.secondary(label).isPresent() ? ForkMetrics.count(fork, label) : Double.NaN;

@@ -42,6 +42,18 @@ public final class RowMetrics {
         return filterWithValues(row, metrics.values().stream()).toList();
     }
 
+    /** Returns the results of JMH's profilers in a row that has no suite. */
+    public static Stream<Metric> ofProfilers(final Row row) {
+        return results(row)
+                .filter(result -> row.suite().isEmpty())
+                .limit(1)
+                .flatMap(result -> result.secondary().keySet().stream().sorted())
+                .filter(label -> JmhScores.lacksRawData(row, label) || !label.contains(":"))
+                .filter(label -> JarMetrics.of(row).stream()
+                        .noneMatch(metric -> metric.label().equals(label)))
+                .flatMap(label -> findDeclaration(row, label).stream());
+    }
+
     /** Returns the metric with the given id, or empty if no fork of the row has a value for it. */
     public static Optional<RowMetric> find(final Row row, final String id) {
         return filterWithValues(row, findDeclaration(row, id).stream()).findFirst();
@@ -153,9 +165,12 @@ public final class RowMetrics {
                 .filter(metric -> metric.id().equals(id))
                 .findFirst()
                 .or(() -> results(row)
-                        .flatMap(result -> result.secondary(id).stream())
+                        .filter(result -> result.secondary(id).isPresent())
                         .findFirst()
-                        .map(secondary -> Metric.descriptive(id, secondary.unit())));
+                        .map(result -> JmhScores.isForeign(row, id)
+                                ? JmhScores.declare(result, id)
+                                : Metric.descriptive(
+                                        id, result.secondary(id).orElseThrow().unit())));
     }
 
     private static Stream<JmhResult> results(final Row row) {

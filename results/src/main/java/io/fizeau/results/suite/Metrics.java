@@ -97,11 +97,14 @@ public final class Metrics {
     public static final Metric PROCESS_CPU =
             lowerIsBetter("process:cpu.norm", "process CPU time", "ns/op").withKind(MetricKind.COST);
 
-    /** The share of the sent requests whose connection the server closed instead of responding. The client sends them again. */
+    /** The share of the sent requests that the server refused, or whose connection it closed instead of responding. The client sends them again. */
     public static final Metric UNANSWERED = lowerIsBetter("requests:unanswered", "unanswered requests", FRACTION)
             .withKind(MetricKind.COST)
             .withFloor(1e-5)
             .withZeroText("none");
+
+    /** The mean time from the send of a request to the head of its response. */
+    public static final Metric FIRST_BYTE = lowerIsBetter("requests:firstByte", "time to first byte", NS);
 
     /** The bytes that the client's threads allocate per message. */
     public static final Metric CLIENT_ALLOCATION = cost("client:alloc.norm", "client allocation", "B/op");
@@ -110,7 +113,8 @@ public final class Metrics {
     public static final Metric SERVER_ALLOCATION = cost("server:alloc.norm", "server allocation", "B/op");
 
     /** The bytes that the whole JVM allocates per operation, from JMH's {@code -prof gc}. */
-    public static final Metric JVM_ALLOCATION = cost("gc.alloc.rate.norm", "allocation", "B/op");
+    public static final Metric JVM_ALLOCATION =
+            cost("gc.alloc.rate.norm", "allocation", "B/op").withAggregation(Aggregation.MEAN);
 
     /** The payload rate at the receiver. */
     public static final Metric GOODPUT = higherIsBetter("goodput", "goodput", MBIT);
@@ -161,6 +165,7 @@ public final class Metrics {
                             CPU,
                             PROCESS_CPU,
                             UNANSWERED,
+                            FIRST_BYTE,
                             CLIENT_ALLOCATION,
                             SERVER_ALLOCATION,
                             JVM_ALLOCATION,

@@ -1,11 +1,14 @@
 package io.fizeau.results.table;
 
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,6 +20,7 @@ import java.util.stream.Stream;
 /** The responses of a server that got a fixed request, over all its rows. Immutable. */
 record ResponseSummary(String name, List<ForkResult> blocks) {
     private static final double NOTABLE_SIZE_FACTOR = 2;
+    private static final double STREAMED_FRACTION = 0.8;
 
     /** Returns a line for each server, and a note if their responses differ much in size. */
     static List<LabeledText> lines(final RunEvaluation evaluation) {
@@ -38,8 +42,25 @@ record ResponseSummary(String name, List<ForkResult> blocks) {
                         LabeledText.of("note", List.of(sizeNote(servers))),
                         LabeledText.of(
                                 "responses",
-                                servers.stream().map(ResponseSummary::text).toList()))
+                                servers.stream()
+                                        .map(server -> server.text() + firstByteText(evaluation, server.name))
+                                        .toList()))
                 .toList();
+    }
+
+    /** Returns the time to the first byte in a server's first row, if the rest of a response comes much later. */
+    private static String firstByteText(final RunEvaluation evaluation, final String name) {
+        return evaluation.scenarios().stream()
+                .flatMap(scenario -> scenario.members().stream())
+                .filter(member -> member.name().equals(name))
+                .map(ScenarioMember::row)
+                .limit(1)
+                .filter(row -> RowMetrics.value(row, Metrics.FIRST_BYTE).value()
+                        < STREAMED_FRACTION * RowMetrics.value(row, Metrics.P50).value())
+                .map(row -> "; first byte after "
+                        + RowMetrics.value(row, Metrics.FIRST_BYTE).text())
+                .findFirst()
+                .orElse("");
     }
 
     private static String sizeNote(final List<ResponseSummary> servers) {

@@ -377,7 +377,7 @@ final class ValidityRules {
         return share > Saturation.MAX_OVERFLOW
                 ? Stream.of(Finding.warning(
                         FindingKind.DELIVERY_FAULT,
-                        "the server closed the connection instead of answering {share:%} of the requests, which were sent again",
+                        "the server refused the stream or closed the connection instead of answering {share:%} of the requests, which were sent again",
                         share))
                 : Stream.empty();
     }

@@ -7,16 +7,14 @@ import io.fizeau.bench.common.settings.ClassLoadLog;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.run.JmhPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -86,11 +84,7 @@ final class JsonResults {
                     statistics,
                     primary.path("scoreUnit").asText(),
                     AggregationPolicy.AVG));
-            addSecondaryResults(
-                    iteration,
-                    json.path("secondaryMetrics"),
-                    i,
-                    isSampled ? primary.path("scoreUnit").asText() : "");
+            addSecondaryResults(iteration, json.path("secondaryMetrics"), i, values.size());
             WARM_UP_LABELS.forEach((key, label) -> {
                 final double value = Double.parseDouble(warmUp.getProperty(key, "NaN"));
                 if (Double.isFinite(value)) {
@@ -102,42 +96,35 @@ final class JsonResults {
         return new RunResult(params, List.of(new BenchmarkResult(params, iterations)));
     }
 
-    /** JMH pools the samples of a group's method, but writes only the means of its iterations. So each of them gets the pooled mean. */
+    /**
+     * Each iteration gets the score itself if no policy gives that from the raw data. An external profiler has no raw data, and JMH
+     * pools the samples of a group's method, but writes only the means of its iterations.
+     */
     private static void addSecondaryResults(
-            final IterationResult iteration, final JsonNode metrics, final int index, final String sampledUnit) {
+            final IterationResult iteration, final JsonNode metrics, final int index, final int iterationCount) {
         for (final Map.Entry<String, JsonNode> metric : metrics.properties()) {
+            if (PERCENTILE_LABEL.matcher(metric.getKey()).matches()) {
+                continue;
+            }
             final JsonNode values = metric.getValue().path("rawData").path(0);
             final String unit = metric.getValue().path("scoreUnit").asText();
-            if (index < values.size()
-                    && !PERCENTILE_LABEL.matcher(metric.getKey()).matches()) {
-                iteration.addResult(new ParsedResult(
-                        ResultRole.SECONDARY,
-                        metric.getKey(),
-                        new SingletonStatistics(number(
-                                unit.equals(sampledUnit) ? metric.getValue().path("score") : values.get(index))),
-                        unit,
-                        policy(metric.getValue())));
-            }
+            final double score = number(metric.getValue().path("score"));
+            final Optional<JmhPolicy> policy = unit.equals("#") && !values.isEmpty()
+                    ? Optional.of(JmhPolicy.SUM)
+                    : JmhPolicy.of(
+                            score,
+                            values.valueStream()
+                                    .mapToDouble(JsonResults::number)
+                                    .summaryStatistics(),
+                            iterationCount);
+            final double value = index < values.size() ? number(values.get(index)) : 0;
+            iteration.addResult(new ParsedResult(
+                    ResultRole.SECONDARY,
+                    metric.getKey(),
+                    new SingletonStatistics(policy.isPresent() ? value : score),
+                    unit,
+                    AggregationPolicy.valueOf(policy.orElse(JmhPolicy.AVG).name())));
         }
-    }
-
-    /** JSON does not state how JMH aggregated the iterations, so for a profiler, this finds the policy that gives the score. */
-    private static AggregationPolicy policy(final JsonNode metric) {
-        final String unit = metric.path("scoreUnit").asText();
-        if (unit.equals("#") || unit.endsWith("/op")) {
-            return unit.equals("#") ? AggregationPolicy.SUM : AggregationPolicy.AVG;
-        }
-        final DoubleSummaryStatistics values = new DoubleSummaryStatistics();
-        metric.path("rawData").path(0).forEach(value -> values.accept(number(value)));
-        final double score = number(metric.path("score"));
-        final Map<AggregationPolicy, Double> scores = new EnumMap<>(Map.of(
-                AggregationPolicy.AVG, values.getAverage(),
-                AggregationPolicy.SUM, values.getSum(),
-                AggregationPolicy.MAX, values.getMax(),
-                AggregationPolicy.MIN, values.getMin()));
-        return Collections.min(
-                        scores.entrySet(), Comparator.comparingDouble(entry -> Math.abs(entry.getValue() - score)))
-                .getKey();
     }
 
     private static Statistics samples(final JsonNode histogram) {

@@ -90,6 +90,20 @@ class HttpRunIT {
     }
 
     @Test
+    @Tag("ci")
+    void shouldShowTheFirstByteOfAStreamedResponseOnly() throws Exception {
+        try (RunningProcess server = TimedHttpServer.start();
+                FizeauProcess fizeau = run(
+                        "--url http://%s/sleep/50000 --url http://%<s/stream/50000 --suites roundtrip --rounds 1 --no-slices"
+                                .formatted(server.address()))) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            assertThat(fizeau.out().replaceAll("\\s+", " "))
+                    .containsPattern("stream-50000: [^:]* first byte after")
+                    .containsOnlyOnce("first byte");
+        }
+    }
+
+    @Test
     void shouldGiveOneErrorIfNoRequestSucceeds() {
         assertThat(DryRun.execute(
                                 home,

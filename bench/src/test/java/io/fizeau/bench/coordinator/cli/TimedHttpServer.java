@@ -36,6 +36,8 @@ import java.util.function.LongSupplier;
  *   <li>{@code /defer/US} works, and leaves half as much to a background thread. {@code /limit/US/RATE} works behind a token bucket.
  *   <li>{@code /hold/US/PER_MILLE/HELD_US} sleeps, and holds some responses while it has several connections.
  *   <li>{@code /drop/US/PER_MILLE} sleeps, and closes a reused connection instead of sending some responses.
+ *   <li>{@code /stream/US} sends the head of its response at once, and the body after a sleep.
+ *   <li>{@code /sweep/US/MS/PERIOD_MS} spins, and a timer takes its lock for that CPU time in each period.
  *   <li>{@code /pause/MS/PERIOD_MS} does not respond at the start of each period.
  *   <li>{@code /fail/N} fails every Nth request. From its Nth request on, {@code /exit/N} has exited and {@code /hang/N} does not respond.
  * </ul>
@@ -103,6 +105,15 @@ public final class TimedHttpServer {
                 if (path[1].equals("drop") && ++count > 1 && isDrawn(path[3])) {
                     return;
                 }
+                if (path[1].equals("stream")) {
+                    socket.setTcpNoDelay(true);
+                    socket.getOutputStream()
+                            .write("HTTP/1.1 200 Done\r\nContent-Length: 1\r\n\r\n"
+                                    .getBytes(StandardCharsets.US_ASCII));
+                    sleep(Long.parseLong(path[2]));
+                    socket.getOutputStream().write('.');
+                    continue;
+                }
                 int status = headers.containsAll(requiredLines) ? process(path) : 401;
                 socket.getOutputStream()
                         .write(("HTTP/1.1 " + status + " Done\r\nContent-Length: 2\r\n\r\nok")
@@ -137,6 +148,12 @@ public final class TimedHttpServer {
                 }
                 work(number);
             }
+            case "sweep" -> {
+                if (COUNT.getAndIncrement() == 0) {
+                    startTimer(Long.parseLong(path[3]), Long.parseLong(path[4]));
+                }
+                spinUnderLock(number);
+            }
             case "defer" -> {
                 work(number);
                 ROOM.acquireUninterruptibly();
@@ -167,6 +184,19 @@ public final class TimedHttpServer {
             default -> sleep(number);
         }
         return 200;
+    }
+
+    private static void startTimer(long workMs, long periodMs) {
+        Runnable sweep = () -> {
+            CPU.lock();
+            try {
+                work(1000 * workMs);
+            } finally {
+                CPU.unlock();
+            }
+        };
+        var unused = Executors.newSingleThreadScheduledExecutor()
+                .scheduleAtFixedRate(sweep, 0, periodMs, TimeUnit.MILLISECONDS);
     }
 
     private static void sleep(long us) {

@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openjdk.jmh.results.RunResult;
 
 class JsonResultsTest {
@@ -26,5 +28,26 @@ class JsonResultsTest {
         assertThat(Objects.requireNonNull(result.getSecondaryResults().get("write"))
                         .getScore())
                 .isEqualTo(1.98);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"instructions, 31", "gc.time, 90", "gc.churn, 6", "gc.alloc.rate.norm, 8", "peak, 7"})
+    void shouldKeepTheScoreOfAProfiler(String label, double score, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("result.json"), """
+                [{"benchmark": "x.B.b", "mode": "avgt", "threads": 1, "warmupIterations": 1, "warmupTime": "1 s",
+                  "primaryMetric": {"scoreUnit": "ns/op", "rawData": [[1, 1, 1]]},
+                  "secondaryMetrics": {
+                    "instructions": {"score": 31, "scoreUnit": "#/op", "rawData": [[]]},
+                    "gc.time": {"score": 90, "scoreUnit": "ms", "rawData": [[90]]},
+                    "gc.churn": {"score": 6, "scoreUnit": "MB/sec", "rawData": [[18]]},
+                    "gc.alloc.rate.norm": {"score": 8, "scoreUnit": "B/op", "rawData": [[0, 0, 24]]},
+                    "peak": {"score": 7, "scoreUnit": "KiB", "rawData": [[2, 7, 3]]}}}]
+                """);
+
+        RunResult result = JsonResults.read(file, new Iterations(3, Duration.ofSeconds(1), 1), new Properties());
+
+        assertThat(Objects.requireNonNull(result.getSecondaryResults().get(label))
+                        .getScore())
+                .isEqualTo(score);
     }
 }

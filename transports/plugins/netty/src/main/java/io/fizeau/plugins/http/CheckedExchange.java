@@ -7,17 +7,50 @@ import org.jspecify.annotations.Nullable;
 /** A fixed request and the check of its response, which is not buffered. Confined to the event loop. */
 final class CheckedExchange extends Exchange {
     final byte[] message;
-    final long deadlineNs;
 
+    private final long sendNs;
+    private final long deadlineNs;
     private final RequestTemplate template;
     // Written as the response arrives.
     private @Nullable SearchProcessor unfinishedSearch;
+    private long firstByteNs;
+    private String location = "";
+    private boolean wasRefused;
 
-    CheckedExchange(final RequestTemplate template, final byte[] message, final long deadlineNs) {
+    CheckedExchange(final RequestTemplate template, final byte[] message, final long sendNs, final long timeoutNs) {
         this.template = template;
         this.message = message;
-        this.deadlineNs = deadlineNs;
+        this.sendNs = sendNs;
+        this.deadlineNs = sendNs + timeoutNs;
         this.unfinishedSearch = template.expectedText == null ? null : template.expectedText.newSearchProcessor();
+    }
+
+    @Override
+    void onResponseStart() {
+        firstByteNs = System.nanoTime() - sendNs;
+    }
+
+    @Override
+    void onRedirect(final String target) {
+        location = target;
+    }
+
+    void onRefused() {
+        wasRefused = true;
+    }
+
+    boolean wasRefused() {
+        return wasRefused;
+    }
+
+    /** Returns the time from the send to the head of the response; 0 without one. */
+    long firstByteNs() {
+        return firstByteNs;
+    }
+
+    /** Returns the target of a redirect that is not expected; empty for any other response. */
+    String unexpectedLocation() {
+        return template.expects(status()) ? "" : location;
     }
 
     @Override

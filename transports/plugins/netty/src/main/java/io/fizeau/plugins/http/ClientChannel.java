@@ -57,7 +57,7 @@ abstract class ClientChannel<E extends Exchange> extends ChannelInboundHandlerAd
     /** Returns a copy of the requests in flight. */
     abstract List<E> exchanges();
 
-    /** Returns whether a request that an orderly close has left without a response may have crossed that close. */
+    /** Returns whether a request that a close or a reset has left without a response may have crossed that close. */
     abstract boolean mayRetryAfterClose();
 
     final void connect(final EventLoop eventLoop, final InetSocketAddress address, final Optional<SslHandler> tls) {
@@ -163,14 +163,13 @@ abstract class ClientChannel<E extends Exchange> extends ChannelInboundHandlerAd
             return;
         }
         for (final E exchange : exchanges()) {
-            if (hasFailed()) {
-                owner.onFailure(exchange, failure);
-            } else if (exchange.hasStatus()) {
-                owner.onFailure(exchange, "truncated response");
-            } else if (mayRetryAfterClose()) {
+            // A socket that is closed with an unread request sends a reset.
+            if (mayRetryAfterClose() && (!hasFailed() || error instanceof IOException)) {
                 owner.onUnanswered(exchange);
+            } else if (hasFailed()) {
+                owner.onFailure(exchange, failure);
             } else {
-                owner.onFailure(exchange, CLOSED);
+                owner.onFailure(exchange, exchange.hasStatus() ? "truncated response" : CLOSED);
             }
         }
         owner.onClosed(this);

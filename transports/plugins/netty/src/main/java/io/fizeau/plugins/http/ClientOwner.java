@@ -1,7 +1,7 @@
 package io.fizeau.plugins.http;
 
 /**
- * Receives the events of {@link ClientChannel}s, on the event loop. Each request ends with one of the four methods that take
+ * Receives the events of {@link ClientChannel}s, on the event loop. Each request ends with one of the five methods that take
  * its exchange. The defaults ignore the events that only a pool needs.
  *
  * @param <E> the type of exchange.
@@ -25,7 +25,10 @@ interface ClientOwner<E extends Exchange> {
     /** The server has not processed the request, and will not. */
     void onUnprocessed(E exchange);
 
-    /** An unannounced close has left the request without a response. The server may have processed it. */
+    /** The server has reset the request's stream with REFUSED_STREAM, so it has not processed it (RFC 9113, 8.7). */
+    void onRefused(E exchange);
+
+    /** An unannounced close or reset has left the request without a response. The server may have processed it. */
     void onUnanswered(E exchange);
 
     /** The server has sent a response without a request. The channel closes. */
@@ -43,8 +46,8 @@ interface ClientOwner<E extends Exchange> {
     /** The channel has reported all slots that are free for now. */
     default void onReadComplete() {}
 
-    /** Returns whether the HTTP/1.1 decoder checks each character of the headers, as Netty does by default. */
-    default boolean validatesHeaders() {
+    /** Returns whether the HTTP/1.1 decoder checks each character of the headers and rejects a bare LF, as Netty does by default. */
+    default boolean decodesStrictly() {
         return true;
     }
 }

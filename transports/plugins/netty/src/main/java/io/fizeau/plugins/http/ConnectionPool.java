@@ -30,6 +30,7 @@ import org.agrona.DirectBuffer;
  */
 final class ConnectionPool extends CallbackConnection implements ClientOwner<CheckedExchange> {
     private static final long TIMEOUT_CHECK_MS = 100;
+    private static final int MAX_TARGET_LENGTH = 120;
 
     /** The pool takes each chunk at once, and its requests are all alike, so flow control need not limit the responses. */
     private static final int WINDOW_BYTES = 1 << 30;
@@ -62,6 +63,8 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
     private long reconnectCount;
     private long unansweredCount;
     private long receivedBytes;
+    private long firstByteNs;
+    private String redirectTarget = ""; // only the first, because each response may name another
 
     ConnectionPool(
             final LoopNode node,
@@ -96,7 +99,7 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
         final byte[] message = new byte[length];
         buffer.getBytes(offset, message);
         inFlight++;
-        waiting.add(new CheckedExchange(template, message, System.nanoTime() + timeoutNs));
+        waiting.add(new CheckedExchange(template, message, System.nanoTime(), timeoutNs));
         sendWaiting();
         return SendStatus.ACCEPTED;
     }
@@ -118,7 +121,14 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
             counters.put(RequestOptions.UNANSWERED, unansweredCount);
         }
         counters.putAll(Map.of(
-                RequestOptions.REQUESTS, requestCount, "reconnects", reconnectCount, "receivedBytes", receivedBytes));
+                RequestOptions.REQUESTS,
+                requestCount,
+                RequestOptions.FIRST_BYTE_NS,
+                firstByteNs,
+                "reconnects",
+                reconnectCount,
+                "receivedBytes",
+                receivedBytes));
         return counters;
     }
 
@@ -167,9 +177,9 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
                 template.tls.map(context -> context.newHandler(channel.alloc(), peer.host(), peer.port())));
     }
 
-    /** That check would be a tenth of the client's user time, and nothing passes the headers on. */
+    /** The check of the headers would be a tenth of the client's user time, and nothing passes a response on. */
     @Override
-    public boolean validatesHeaders() {
+    public boolean decodesStrictly() {
         return false;
     }
 
@@ -227,7 +237,7 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
     @Override
     public void onUnprocessed(final CheckedExchange exchange) {
         if (exchange.isOverdue(System.nanoTime())) {
-            end(exchange, timeout("without a response"));
+            end(exchange, timeout(exchange, "without a response"));
         } else {
             waiting.addFirst(exchange);
         }
@@ -244,9 +254,37 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
         }
     }
 
+    /** Queues the request again, whatever its method. */
+    @Override
+    public void onRefused(final CheckedExchange exchange) {
+        unansweredCount++;
+        exchange.onRefused();
+        onUnprocessed(exchange);
+    }
+
     @Override
     public void onResponse(final CheckedExchange exchange) {
-        end(exchange, exchange.isOverdue(System.nanoTime()) ? timeout("with a late response") : exchange.mismatch());
+        end(
+                exchange,
+                exchange.isOverdue(System.nanoTime())
+                        ? timeout(exchange, "with a late response")
+                        : exchange.mismatch() + redirectAdvice(exchange));
+    }
+
+    /** Omits the credentials and the query of the target, which may be secrets. */
+    private String redirectAdvice(final CheckedExchange exchange) {
+        if (exchange.unexpectedLocation().isEmpty()) {
+            return "";
+        }
+        if (redirectTarget.isEmpty()) {
+            final String target = exchange.unexpectedLocation()
+                    .replaceFirst("(?s)[?#;].*", "?...")
+                    .replaceFirst("^([^/]*//)[^/]*@", "$1")
+                    .replaceAll("[^!-~]", "_");
+            redirectTarget = target.substring(0, Math.min(MAX_TARGET_LENGTH, target.length()));
+        }
+        return " redirects to " + redirectTarget + " (measure that URL, or the redirect with --expect-status "
+                + exchange.status() + ')';
     }
 
     @Override
@@ -263,6 +301,7 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
     private void end(final CheckedExchange exchange, final String failure) {
         inFlight--;
         requestCount++;
+        firstByteNs += exchange.firstByteNs();
         if (!failure.isEmpty()) {
             countFailure(failure);
         }
@@ -276,19 +315,21 @@ final class ConnectionPool extends CallbackConnection implements ClientOwner<Che
     private void expire() {
         final long nowNs = System.nanoTime();
         while (!waiting.isEmpty() && waiting.element().isOverdue(nowNs)) {
-            end(waiting.remove(), timeout("without a connection"));
+            final CheckedExchange exchange = waiting.remove();
+            end(exchange, timeout(exchange, "without a connection"));
         }
         for (final ClientChannel<CheckedExchange> connection : List.copyOf(connections)) {
             for (final CheckedExchange exchange : connection.exchanges()) {
                 if (exchange.isOverdue(nowNs)) {
-                    connection.abort(
-                            timeout(exchange.hasStatus() ? "in a response that did not end" : "without a response"));
+                    connection.abort(timeout(
+                            exchange, exchange.hasStatus() ? "in a response that did not end" : "without a response"));
                 }
             }
         }
     }
 
-    private String timeout(final String state) {
-        return "timeout after " + Quantity.DURATION.format(timeoutNs) + ' ' + state;
+    private String timeout(final CheckedExchange exchange, final String state) {
+        return "timeout after " + Quantity.DURATION.format(timeoutNs) + ' '
+                + (exchange.wasRefused() && !exchange.hasStatus() ? "with REFUSED_STREAM" : state);
     }
 }

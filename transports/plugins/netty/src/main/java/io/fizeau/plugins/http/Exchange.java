@@ -5,13 +5,35 @@ import io.netty.handler.codec.http.HttpStatusClass;
 
 /** One request of a client, which receives its response. Confined to the event loop. */
 abstract class Exchange {
-    private int status; // written as the response arrives
+    // Written as the response arrives.
+    private int status;
+    private boolean awaitsContent;
 
     /** Starts the response, unless the status is that of an interim response. */
     final void onStatus(final int code) {
         if (!HttpStatusClass.INFORMATIONAL.contains(code)) {
             status = code;
+            onResponseStart();
         }
+    }
+
+    /** Called when the head of the final response has arrived. */
+    void onResponseStart() {}
+
+    /** Receives the header {@code Location} of a redirect. */
+    void onRedirect(final String location) {}
+
+    /** Returns whether the response has announced content, of which nothing has arrived. Only HTTP/2 sets it. */
+    final boolean awaitsContent() {
+        return awaitsContent;
+    }
+
+    final void setAwaitsContent(final boolean value) {
+        awaitsContent = value;
+    }
+
+    final boolean isRedirect() {
+        return HttpStatusClass.REDIRECTION.contains(status);
     }
 
     /** Receives a chunk of the response's content. The caller keeps ownership of the buffer. */

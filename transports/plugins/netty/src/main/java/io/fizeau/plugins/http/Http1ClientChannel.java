@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpContentDecompressor;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
@@ -27,6 +28,7 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
     // Written by the event loop.
     private @Nullable E exchange;
     private boolean isKeptAlive;
+    private boolean hasResponseBytes;
 
     Http1ClientChannel(final ClientOwner<E> owner, final ClientConfig config, final Channel channel) {
         super(owner, config, channel);
@@ -37,9 +39,16 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
         final boolean isHead = config.head().method().equals(HttpMethod.HEAD);
         final ChannelHandler decoder =
                 new HttpResponseDecoder(new HttpDecoderConfig()
-                        .setValidateHeaders(owner.validatesHeaders())
+                        .setValidateHeaders(owner.decodesStrictly())
+                        .setStrictLineParsing(owner.decodesStrictly())
                         .setMaxHeaderSize(MAX_HEADER_BYTES)
                         .setMaxChunkSize(Integer.MAX_VALUE)) {
+                    @Override
+                    public void channelRead(final ChannelHandlerContext context, final Object bytes) throws Exception {
+                        hasResponseBytes |= ((ByteBuf) bytes).isReadable();
+                        super.channelRead(context, bytes);
+                    }
+
                     @Override
                     protected boolean isContentAlwaysEmpty(final HttpMessage message) {
                         return isHead || super.isContentAlwaysEmpty(message);
@@ -58,6 +67,7 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
     @Override
     ChannelFuture write(final E next, final ByteBuf body) {
         exchange = next;
+        hasResponseBytes = false;
         final ByteBuf head = config.http1Head().apply(body.readableBytes());
         if (!body.isReadable()) {
             body.release();
@@ -75,7 +85,7 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
     /** A server may close a persistent connection while the next request is on its way (RFC 9112, 9.3.1). */
     @Override
     boolean mayRetryAfterClose() {
-        return isKeptAlive;
+        return isKeptAlive && !hasResponseBytes;
     }
 
     @Override
@@ -100,6 +110,9 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
     private void onPart(final E current, final HttpObject part) {
         if (part instanceof HttpResponse response) {
             current.onStatus(response.status().code());
+            if (current.isRedirect()) {
+                current.onRedirect(response.headers().get(HttpHeaderNames.LOCATION, ""));
+            }
             isKeptAlive = HttpUtil.isKeepAlive(response) && HttpUtil.isKeepAlive(config.head());
         }
         if (part instanceof HttpContent content) {

@@ -7,6 +7,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DelegatingDecompressorFrameListener;
@@ -118,6 +120,14 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
         }
     }
 
+    /** The other responses may state the length of a content that they do not have (RFC 9113, 8.1.1). */
+    private boolean mayHaveContent(final E exchange) {
+        return !config.head().method().equals(HttpMethod.HEAD)
+                && exchange.hasStatus()
+                && exchange.status() != HttpResponseStatus.NO_CONTENT.code()
+                && exchange.status() != HttpResponseStatus.NOT_MODIFIED.code();
+    }
+
     private void closeIfDrained() {
         if (isRetired() && exchangesByStream.isEmpty()) {
             channel.eventLoop().execute(this::close);
@@ -156,6 +166,12 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
             if (exchange != null && !exchange.hasStatus()) {
                 exchange.onStatus(
                         HttpConversionUtil.parseStatus(fields.status()).code());
+                // Netty checks the length only if some content arrives, because it does not know the request's method.
+                exchange.setAwaitsContent(
+                        mayHaveContent(exchange) && fields.getLong(HttpHeaderNames.CONTENT_LENGTH, 0) > 0);
+                if (exchange.isRedirect()) {
+                    exchange.onRedirect(fields.get(HttpHeaderNames.LOCATION, "").toString());
+                }
             }
             onDataRead(context, streamId, Unpooled.EMPTY_BUFFER, 0, isLast);
         }
@@ -169,8 +185,11 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
                 final boolean isLast) {
             final E exchange = isLast ? exchangesByStream.remove(streamId) : exchangesByStream.get(streamId);
             if (exchange != null) {
+                exchange.setAwaitsContent(exchange.awaitsContent() && !data.isReadable());
                 exchange.onContent(data);
-                if (isLast) {
+                if (isLast && exchange.awaitsContent()) {
+                    owner.onFailure(exchange, MALFORMED);
+                } else if (isLast) {
                     owner.onResponse(exchange);
                 }
             }
@@ -180,7 +199,12 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
         @Override
         public void onRstStreamRead(final ChannelHandlerContext context, final int streamId, final long errorCode) {
             final E exchange = exchangesByStream.remove(streamId);
-            if (exchange != null) {
+            if (exchange == null) {
+                return;
+            }
+            if (errorCode == Http2Error.REFUSED_STREAM.code() && !exchange.hasStatus()) {
+                owner.onRefused(exchange);
+            } else {
                 owner.onFailure(exchange, "stream reset with " + errorName(errorCode));
             }
         }

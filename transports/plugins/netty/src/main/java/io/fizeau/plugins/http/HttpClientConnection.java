@@ -184,6 +184,11 @@ final class HttpClientConnection extends LoopConnection implements ClientOwner<M
     }
 
     @Override
+    public void onRefused(final MessageExchange exchange) {
+        client.close();
+    }
+
+    @Override
     public void onUnanswered(final MessageExchange exchange) {
         client.close();
     }

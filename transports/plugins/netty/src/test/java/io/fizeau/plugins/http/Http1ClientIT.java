@@ -43,6 +43,8 @@ class Http1ClientIT {
         READ,
         CLOSE,
         RESET,
+        RESET_AT_NEXT,
+        START_NEXT_AND_RESET,
         FLOOD
     }
 
@@ -78,6 +80,31 @@ class Http1ClientIT {
         assertThat(requests).hasSize(5);
     }
 
+    @Test
+    void shouldAcceptLinesThatEndWithoutACarriageReturn() {
+        assertThat(Requests.failures(
+                        3, serve(bytes("HTTP/1.1 200 OK\nContent-Length: 2\n\nok"), Then.READ), "expectBody=ok"))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldRepeatOnlyAnIdempotentRequestIfAReusedConnectionIsReset() {
+        String url = serve(bytes("HTTP/1.1 204 None~~"), Then.RESET_AT_NEXT);
+
+        Map<String, Long> counters = Requests.send(5, url, "connections=1");
+
+        assertThat(RequestOptions.failures(counters)).isEmpty();
+        assertThat(counters).containsEntry(RequestOptions.UNANSWERED, 4L);
+        assertThat(Requests.failures(2, url, "connections=1&method=POST")).containsOnlyKeys(ClientChannel.CLOSED);
+    }
+
+    @Test
+    void shouldNotRepeatARequestWhoseResponseHasBegun() {
+        assertThat(Requests.failures(
+                        2, serve(bytes("HTTP/1.1 204 None~~"), Then.START_NEXT_AND_RESET), "connections=1"))
+                .hasSize(1);
+    }
+
     /** The close races with the next request. If that was sent first, it is unanswered. */
     @Test
     void shouldCountEachUnannouncedCloseOnce() {
@@ -94,7 +121,8 @@ class Http1ClientIT {
             delimiter = '|',
             value = {
                 "HTTP/1.1 503 Busy~Content-Length: 2~~ok | READ | status 503",
-                "HTTP/1.1 302 Found~Location: /other~Content-Length: 2~~ok | READ | status 302",
+                "HTTP/1.1 302 Found~Location: /other~Content-Length: 2~~ok | READ | status 302 redirects to /other (measure that URL, or the redirect with --expect-status 302)",
+                "HTTP/1.1 301 Moved~Location: https://a:b@c/d?key=e~Content-Length: 0~~ | READ | status 301 redirects to https://c/d?... (measure that URL, or the redirect with --expect-status 301)",
                 "HTTP/1.1 200 OK~Content-Length: 2~~no | READ | body without the expected text",
                 "HTTP/1.1 200 OK~Content-Length: 9~~ok | CLOSE | truncated response",
                 "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~2~ok~ | CLOSE | truncated response",
@@ -192,7 +220,11 @@ class Http1ClientIT {
         while (then == Then.FLOOD) {
             socket.getOutputStream().write(bytes("a".repeat(1 << 16)));
         }
-        if (then == Then.RESET) {
+        if (then == Then.RESET_AT_NEXT || then == Then.START_NEXT_AND_RESET) {
+            in.readLine();
+            socket.getOutputStream().write(bytes(then == Then.RESET_AT_NEXT ? "" : "HTTP/1.1 2"));
+            socket.setSoLinger(true, 0);
+        } else if (then == Then.RESET) {
             socket.setSoLinger(true, 0);
         } else {
             socket.shutdownOutput();

@@ -70,7 +70,7 @@ class Http2ClientIT {
                         45,
                         "http://127.0.0.1:" + serve(Optional.empty()) + "/200",
                         "http2=true&connections=1&streams=8&expectBody=hello&requestTimeout=30s&body=" + body))
-                .containsOnlyKeys("requests", "reconnects", "receivedBytes")
+                .containsOnlyKeys("requests", "reconnects", "receivedBytes", "firstByteNs")
                 .containsEntry("reconnects", 4L);
         assertThat(responseCount).hasValue(45);
     }
@@ -78,7 +78,9 @@ class Http2ClientIT {
     @ParameterizedTest
     @CsvSource({
         "503, status 503",
-        "refuse, stream reset with REFUSED_STREAM",
+        "refuse, timeout after 2s with REFUSED_STREAM",
+        "cancel, stream reset with CANCEL",
+        "empty200, malformed response",
         "calm, GOAWAY with ENHANCE_YOUR_CALM",
         "short, malformed response",
         "hang, timeout after 2s without a response"
@@ -87,8 +89,29 @@ class Http2ClientIT {
         assertThat(Requests.failures(
                         1,
                         "http://127.0.0.1:" + serve(Optional.empty()) + '/' + path,
-                        "http2=true&requestTimeout=" + (path.equals("hang") ? "2s" : "30s")))
+                        "http2=true&requestTimeout=" + (kind.startsWith("timeout") ? "2s" : "30s")))
                 .isEqualTo(Map.of(kind, 1L));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"empty200, HEAD", "empty204, GET", "empty304, GET"})
+    void shouldAcceptALengthWithoutContentWhereNoneIsAllowed(String path, String method) {
+        assertThat(Requests.failures(
+                        2,
+                        "http://127.0.0.1:" + serve(Optional.empty()) + '/' + path,
+                        "http2=true&requestTimeout=30s&expectStatus=2xx%2c304&method=" + method))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldRepeatAndCountARefusedRequestOfAnyMethod() {
+        assertThat(Requests.send(
+                        4,
+                        "http://127.0.0.1:" + serve(Optional.empty()) + "/refuse-second",
+                        "http2=true&connections=1&requestTimeout=30s&method=POST"))
+                .containsOnlyKeys("requests", "reconnects", "receivedBytes", "firstByteNs", "unanswered")
+                .containsEntry("unanswered", 1L);
+        assertThat(responseCount).hasValue(4);
     }
 
     @Test
@@ -191,8 +214,27 @@ class Http2ClientIT {
         public int onDataRead(ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean isLast) {
             switch (isLast ? action : "hang") {
                 case "hang" -> {}
-                case "refuse" ->
-                    codec(context).resetStream(context, id, Http2Error.REFUSED_STREAM.code(), context.newPromise());
+                case "refuse" -> reset(context, id, Http2Error.REFUSED_STREAM);
+                case "cancel" -> reset(context, id, Http2Error.CANCEL);
+                case "refuse-second" -> {
+                    if (id == 3) {
+                        reset(context, id, Http2Error.REFUSED_STREAM);
+                    } else {
+                        respond(context, id, new DefaultHttp2Headers().status("200"));
+                    }
+                }
+                case "empty200", "empty204", "empty304" ->
+                    codec(context)
+                            .encoder()
+                            .writeHeaders(
+                                    context,
+                                    id,
+                                    new DefaultHttp2Headers()
+                                            .status(action.replace("empty", ""))
+                                            .set("content-length", "500"),
+                                    0,
+                                    true,
+                                    context.newPromise());
                 case "calm" ->
                     codec(context)
                             .goAway(
@@ -206,6 +248,10 @@ class Http2ClientIT {
                 default -> respond(context, id, new DefaultHttp2Headers().status(action));
             }
             return data.readableBytes();
+        }
+
+        private void reset(ChannelHandlerContext context, int id, Http2Error error) {
+            codec(context).resetStream(context, id, error.code(), context.newPromise());
         }
 
         private void respond(ChannelHandlerContext context, int id, Http2Headers headers) {
