@@ -194,6 +194,9 @@ final class ComparisonEngine {
                 new OneSidedBounds(ratio.low(), ratio.high(), SIGNIFICANCE / 2),
                 verdict,
                 false,
+                metric.kind() == MetricKind.CENTRAL && !isDescriptive
+                        ? Steadiness.of(baseline.forks, candidate.forks, isPaired())
+                        : Steadiness.UNKNOWN,
                 notes(pairing, baseline, candidate));
         return new Estimate(
                 pairing,

@@ -51,6 +51,7 @@ public record MetricComparison(
         OneSidedBounds bounds,
         Verdict verdict,
         boolean hasEarlierVerdict,
+        Steadiness steadiness,
         List<String> notes) {
     /** More than slices raised any percentile in {@code docs/accuracy.md}. */
     private static final double MAX_SLICE_BIAS = 2;
@@ -94,6 +95,7 @@ public record MetricComparison(
                 testBounds,
                 testVerdict,
                 false,
+                steadiness,
                 Stream.concat(notes.stream(), rankNote).toList());
     }
 
@@ -118,6 +120,7 @@ public record MetricComparison(
                 source.bounds,
                 test.isPresent() ? source.verdict : Verdict.PENDING,
                 source.ratio.pairs() != ratio.pairs(),
+                steadiness,
                 notes);
     }
 
@@ -329,10 +332,30 @@ public record MetricComparison(
         return verdict.isTested()
                         && !value.isLowerBound()
                         && (verdict == Verdict.BETTER || !(value.isUncertain() || baselineValue.isUncertain()))
+                        && !lacksSteadyState()
                         && !isBeyondThreshold(bounds.low())
                         && !isBeyondThreshold(bounds.high())
                 ? GateOutcome.PASSED
                 : GateOutcome.UNDECIDED;
+    }
+
+    /** Returns whether the candidate keeps getting slower, or is slower by a factor that may still change. */
+    boolean lacksSteadyState() {
+        return leaks() || (verdict == Verdict.WORSE && steadiness.isUnsettled());
+    }
+
+    /** Returns whether the candidate keeps getting slower within its forks. */
+    boolean leaks() {
+        return steadiness.isSlowdownShown(looksSlower());
+    }
+
+    /** Returns whether more rounds may show that. */
+    boolean mayLeak() {
+        return steadiness.isSlowdownSuspected(looksSlower());
+    }
+
+    private boolean looksSlower() {
+        return logRegression() > 0 && ratio.pValue() < Verdict.SIGNIFICANCE;
     }
 
     /** Returns the CSV columns for the ratio, the test and the verdict. */

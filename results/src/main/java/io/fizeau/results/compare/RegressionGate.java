@@ -92,6 +92,7 @@ public final class RegressionGate {
         return comparison.isRequired()
                 && comparison.gateOutcome() == GateOutcome.UNDECIDED
                 && comparison.verdict().isTested()
+                && !comparison.lacksSteadyState()
                 && !comparison.isUnansweredShare()
                 && !comparison.looksBeyondThreshold()
                 && !comparison.value().isLowerBound()
@@ -205,6 +206,12 @@ public final class RegressionGate {
     private static String doubt(final MetricComparison comparison) {
         if (!comparison.verdict().isTested()) {
             return comparison.explanation();
+        }
+        if (comparison.leaks()) {
+            return comparison.changeInWords() + " so far, but it keeps falling behind within its forks, as with a leak";
+        }
+        if (comparison.lacksSteadyState()) {
+            return comparison.changeInWords() + ", and a side has no steady state: lengthen the warm-up";
         }
         if (comparison.isUnansweredShare()) {
             return comparison.value().text() + " vs. "

@@ -167,7 +167,13 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
 
     private boolean isResolved(final MetricComparison comparison) {
         if (stopsAtGate()) {
-            return comparison.isWhollyBeyondThreshold() || comparison.gateOutcome() == GateOutcome.PASSED;
+            if (comparison.isWhollyBeyondThreshold() || comparison.steadiness().isSlowdownCertain()) {
+                return true;
+            }
+            // More rounds do not lengthen the warm-up.
+            return !comparison.mayLeak()
+                    && (comparison.gateOutcome() == GateOutcome.PASSED
+                            || (comparison.lacksSteadyState() && !comparison.looksBeyondThreshold()));
         }
         return comparison.verdict().isTested()
                 && isResolved(

@@ -1,8 +1,8 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.DoublePredicate;
 
 /** The secondary results that describe a fork's warm-up. Stateless. */
 public final class WarmUpMetrics {
@@ -52,13 +52,19 @@ public final class WarmUpMetrics {
 
     /** Returns whether the score rose during the measurement of three quarters of the forks, or fell in as many. */
     public static boolean isDrifting(final List<ForkResult> forks) {
-        final double[] drifts = forks.stream()
+        return isSlowingDown(forks) || isMost(countDrifts(forks, drift -> drift > MAX_DRIFT), forks);
+    }
+
+    /** Returns whether the rate fell during the measurement of three quarters of the forks. */
+    public static boolean isSlowingDown(final List<ForkResult> forks) {
+        return isMost(countDrifts(forks, drift -> drift < 1 / MAX_DRIFT), forks);
+    }
+
+    private static long countDrifts(final List<ForkResult> forks, final DoublePredicate condition) {
+        return forks.stream()
                 .mapToDouble(fork -> ForkMetrics.secondary(fork, DRIFT))
-                .toArray();
-        final long count = Math.max(
-                Arrays.stream(drifts).filter(drift -> drift > MAX_DRIFT).count(),
-                Arrays.stream(drifts).filter(drift -> drift < 1 / MAX_DRIFT).count());
-        return isMost(count, forks);
+                .filter(condition)
+                .count();
     }
 
     private static boolean isMost(final long count, final List<ForkResult> forks) {
