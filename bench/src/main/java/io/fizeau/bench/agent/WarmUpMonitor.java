@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -31,6 +32,9 @@ public final class WarmUpMonitor implements InternalProfiler {
 
     /** The key of {@link CpuThrottling#fraction()} during the measurement. */
     public static final String THROTTLED = "throttled";
+
+    /** The setting that is {@code true} to measure the {@link BackgroundCpu}, and the key of its fraction of the measurement. */
+    public static final String BACKGROUND = "background";
 
     /** The key of the number of warm-up iterations that ran. */
     public static final String ITERATIONS = "iterations";
@@ -61,6 +65,7 @@ public final class WarmUpMonitor implements InternalProfiler {
     private final Path directory;
     private final long limitNs;
     private final CpuThrottling throttling;
+    private final Optional<BackgroundCpu> background;
     private final JitCompilers compilers =
             new JitCompilers(List.of(ProcessHandle.current().pid()));
     private final SteadyState warmUp = SteadyState.ofGrowingHeap();
@@ -83,6 +88,10 @@ public final class WarmUpMonitor implements InternalProfiler {
         final Properties settings = ForkFile.SETTINGS.read(this.directory);
         this.limitNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(settings.getProperty(LIMIT_MS, "0")));
         this.throttling = new CpuThrottling(settings.getProperty(QUOTA_STAT_FILE, ""));
+        this.background = Boolean.parseBoolean(settings.getProperty(BACKGROUND))
+                ? Optional.of(new BackgroundCpu())
+                : Optional.empty();
+        sampleBackground(); // loads its classes before the warm-up
     }
 
     @Override
@@ -93,6 +102,9 @@ public final class WarmUpMonitor implements InternalProfiler {
     @Override
     public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
         if (iteration.getType() == IterationType.MEASUREMENT && measuredCount == 0) {
+            if (background.isPresent()) {
+                background.get().start();
+            }
             throttling.resume();
         }
         startNs = System.nanoTime();
@@ -136,10 +148,17 @@ public final class WarmUpMonitor implements InternalProfiler {
     /** The last iteration includes the trial's teardown, so its rate means nothing. */
     private void endMeasuredWindow(final boolean isLast) {
         measuredNs += windowNs;
+        sampleBackground();
         if (isLast) {
             write();
         } else {
             measurement.addWindow(windowOperations, windowNs, 0);
+        }
+    }
+
+    private void sampleBackground() {
+        if (background.isPresent()) {
+            background.get().sample();
         }
     }
 
@@ -185,6 +204,8 @@ public final class WarmUpMonitor implements InternalProfiler {
                 JIT, Double.toString(compilers.isObservable() ? (double) readTransientNs() / measuredNs : Double.NaN));
         throttling.pause();
         values.setProperty(THROTTLED, Double.toString(throttling.fraction()));
+        background.ifPresent(
+                cpu -> values.setProperty(BACKGROUND, Double.toString((double) cpu.totalNs() / measuredNs)));
         values.setProperty(DRIFT, Double.toString(measurement.drift()));
         values.setProperty(RESIDENT_BYTES, peakResidentBytes > 0 ? Long.toString(peakResidentBytes) : "");
         values.setProperty(INVOCATION_NS, Long.toString(invocationNs));

@@ -19,6 +19,7 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Measures the rows of one scenario in one round: in time slices where possible, and otherwise one fork at a time. It
@@ -113,9 +114,16 @@ final class ScenarioRunner implements AutoCloseable {
                 .toList();
     }
 
-    /** Runs the control and one slice group of the rows; empty if no two of their forks fit into memory. */
+    /** Runs the control and one slice group of the rows; empty if the control rules slices out, or no two forks fit into memory. */
     private Optional<Attempt> attemptSlices(final ScenarioRound current, final List<PlannedRow> rows) {
         final Map<PlannedRow, ForkOutcome> lone = fitsTwoForks(rows) ? runControl(current, rows) : Map.of();
+        final Optional<String> obstacle = lone.values().stream()
+                .flatMap(outcome -> Stream.ofNullable(outcome.notes().get(Notes.UNSLICED)))
+                .findFirst();
+        if (obstacle.isPresent() && lone.values().stream().allMatch(ForkOutcome::isSound)) {
+            giveUpSlices(rows, obstacle.get());
+            return Optional.empty();
+        }
         // The control has shown how much memory the forks need.
         if (!fitsTwoForks(rows) && lone.values().stream().allMatch(ForkOutcome::isSound)) {
             current.markLowOnMemory();
@@ -194,11 +202,14 @@ final class ScenarioRunner implements AutoCloseable {
         final boolean hasFailed = !sliced.values().stream().allMatch(ForkOutcome::isOk);
         if (!conclusion.distortion().isEmpty()
                 && (hasFailed || !lengthenSlices(first, conclusion.distortion(), current.control()))) {
-            progress.onMessage(
-                    "Measuring " + first.scenarioLabel() + " without time slices: " + conclusion.distortion());
-            attempt.rows().forEach(row -> unsliceableReasons.put(row, conclusion.distortion()));
+            giveUpSlices(attempt.rows(), conclusion.distortion());
         }
         return remaining.withFailures(conclusion.failures()).withFailures(lone);
+    }
+
+    private void giveUpSlices(final List<PlannedRow> rows, final String reason) {
+        progress.onMessage("Measuring " + rows.get(0).scenarioLabel() + " without time slices: " + reason);
+        rows.forEach(row -> unsliceableReasons.put(row, reason));
     }
 
     /** Numbers the forks of a group that count, and deletes the files of the others. */

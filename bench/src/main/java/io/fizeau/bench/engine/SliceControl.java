@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.ToDoubleFunction;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.Result;
@@ -40,11 +40,8 @@ final class SliceControl {
     /** The significance level at which fewer attempts suffice. */
     private static final double ALPHA = 0.001;
 
-    /** The distortion that the attempts must exclude for a server. */
-    private static final double SERVER_LIMIT = 1.25;
-
-    /** The allowance for noise in the logarithm of a server's factor: 1.6 times an assumed standard deviation of 10% per attempt. */
-    private static final double SERVER_MARGIN = 0.16;
+    /** The allowance for noise in one attempt, as a fraction of the limit. It is 1.6 standard deviations. */
+    private static final double SERVER_MARGIN = 0.7;
 
     private static final int MAX_SERVER_ATTEMPTS = 4;
 
@@ -52,7 +49,6 @@ final class SliceControl {
     private static final double ZERO_FACTOR = 1e9;
 
     private static final String CLOSED_LOOP_LATENCY = "service:p50";
-    private static final String CLIENT_CPU = "client:cpu.norm";
 
     /** For each quantity that is still suspect, its value in slices divided by that in lone forks, by attempt. */
     private final Map<String, List<Double>> suspects = new LinkedHashMap<>();
@@ -92,7 +88,7 @@ final class SliceControl {
         unexplainedFailures.clear();
         final String distortion =
                 WorkloadLabel.isRequest(sliced.keySet().iterator().next().params())
-                        ? excludeDistortion(serverFactors(sliced, lone))
+                        ? excludeDistortion(ServerGains.of(sliced, lone))
                         : confirmDistortion(factors(sliced, lone));
         if (suspects.isEmpty()) {
             restart(); // the scenario has a further group if memory is short
@@ -129,13 +125,14 @@ final class SliceControl {
      * Clears the suspects that are below the limit by the margin. Returns the distortion once another cannot be cleared. It uses the
      * median, because a contended host can slow a server severalfold for one attempt.
      */
-    private String excludeDistortion(final Map<String, Double> factors) {
-        addAttempt(factors);
-        final double allowance = Math.exp(SERVER_MARGIN / Math.sqrt(attemptCount));
-        suspects.values().removeIf(values -> median(values) * allowance <= SERVER_LIMIT);
+    private String excludeDistortion(final ServerGains gains) {
+        addAttempt(gains.factors());
+        final double margin = SERVER_MARGIN / Math.sqrt(attemptCount);
+        suspects.entrySet()
+                .removeIf(suspect -> median(suspect.getValue()) <= Math.pow(gains.limit(suspect.getKey()), 1 - margin));
         return describeFirst(
-                values -> attemptCount >= MAX_SERVER_ATTEMPTS
-                        || (attemptCount >= MIN_ATTEMPTS && Collections.min(values) > SERVER_LIMIT),
+                (name, values) -> attemptCount >= MAX_SERVER_ATTEMPTS
+                        || (attemptCount >= MIN_ATTEMPTS && Collections.min(values) > gains.limit(name)),
                 SliceControl::median);
     }
 
@@ -145,9 +142,9 @@ final class SliceControl {
     }
 
     private String describeFirst(
-            final Predicate<List<Double>> isDistortion, final ToDoubleFunction<List<Double>> factor) {
+            final BiPredicate<String, List<Double>> isDistortion, final ToDoubleFunction<List<Double>> factor) {
         return suspects.entrySet().stream()
-                .filter(suspect -> isDistortion.test(suspect.getValue()))
+                .filter(suspect -> isDistortion.test(suspect.getKey(), suspect.getValue()))
                 .map(suspect -> describe(suspect.getKey(), factor.applyAsDouble(suspect.getValue())))
                 .findFirst()
                 .orElse("");
@@ -163,7 +160,7 @@ final class SliceControl {
                     || values.stream().anyMatch(value -> Math.signum(mean) * Math.log(value) <= limit / 2);
         });
         return describeFirst(
-                values -> isConfirmed(estimate(values)),
+                (name, values) -> isConfirmed(estimate(values)),
                 values -> estimate(values).ratio());
     }
 
@@ -192,49 +189,6 @@ final class SliceControl {
         });
         factors.values().removeIf(factor -> !(factor > 0 && Double.isFinite(factor)));
         return factors;
-    }
-
-    /**
-     * Returns the factor of each server's rate. It is the geometric mean of two estimates: from the rate itself, and from the time in which
-     * the client was busy. A hidden wait raises both. A faster host raises only the first, or lowers the second.
-     * Only a gain counts, also relative to another server: a slow phase of the host can hide it in the rate itself.
-     */
-    private static Map<String, Double> serverFactors(
-            final Map<PlannedRow, ForkOutcome> sliced, final Map<PlannedRow, ForkOutcome> lone) {
-        final Map<String, Double> ofRows = new LinkedHashMap<>();
-        sliced.forEach((row, outcome) -> {
-            final RunResult inSlices = outcome.result();
-            final RunResult alone = Objects.requireNonNull(lone.get(row)).result();
-            if (inSlices != null && alone != null) {
-                // The client's busy time is the rate times its CPU time per request.
-                final double cpuFactor = clientCpuNs(inSlices) / clientCpuNs(alone);
-                ofRows.put(
-                        row.name(),
-                        rate(inSlices)
-                                / rate(alone)
-                                * (cpuFactor > 0 && Double.isFinite(cpuFactor) ? Math.sqrt(cpuFactor) : 1));
-            }
-        });
-        final Map<String, Double> factors = new LinkedHashMap<>();
-        ofRows.forEach((name, factor) -> factors.put("the rate of " + name, factor));
-        ofRows.keySet().stream()
-                .findFirst()
-                .ifPresent(first -> ofRows.forEach((name, factor) -> {
-                    final double relative = factor / Objects.requireNonNull(ofRows.get(first));
-                    factors.put("the rate of " + name + " relative to " + first, relative);
-                    factors.put("the rate of " + first + " relative to " + name, 1 / relative);
-                }));
-        return factors;
-    }
-
-    private static double rate(final RunResult result) {
-        final double score = result.getPrimaryResult().getScore();
-        return result.getParams().getMode() == Mode.Throughput ? score : 1 / score;
-    }
-
-    private static double clientCpuNs(final RunResult result) {
-        final Result<?> cpu = result.getSecondaryResults().get(CLIENT_CPU);
-        return cpu == null ? Double.NaN : cpu.getScore();
     }
 
     private static double factor(final double sliced, final double lone) {

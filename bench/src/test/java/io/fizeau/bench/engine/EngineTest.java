@@ -199,6 +199,18 @@ class EngineTest {
     }
 
     @Test
+    void shouldSliceNeitherSideIfTheControlOfOneShowsBackgroundWork() {
+        isControlled = true;
+        forks.notesAlone.put("b", Map.of(Notes.UNSLICED, "background work"));
+
+        assertThat(run(2).rows())
+                .flatMap(Row::forks)
+                .hasSize(4)
+                .allMatch(fork -> fork.note(Notes.UNSLICED).equals("background work"));
+        assertThat(forks.events).allMatch(event -> event.startsWith("unsliced"));
+    }
+
+    @Test
     void shouldRunOneControlIfItAgrees() {
         isControlled = true;
 

@@ -9,6 +9,7 @@ import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
+import io.fizeau.results.suite.Metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -71,6 +72,9 @@ public final class FakeForks implements ForkLauncher {
     /** The client's CPU time per operation in such a row; 0 if it is not reported. */
     double clientCpuNs;
 
+    /** The same for the server's process. */
+    double processCpuNs;
+
     /** The rate above which an open loop has one pause of 400 ms if it measures for over 5 s. */
     public double pausingRatePerSecond = Double.POSITIVE_INFINITY;
 
@@ -83,6 +87,9 @@ public final class FakeForks implements ForkLauncher {
 
     /** The names of the rows whose lone forks crash. */
     final Set<String> crashingAlone = new HashSet<>();
+
+    /** The notes of each row's lone forks, by name. */
+    final Map<String, Map<Note, String>> notesAlone = new HashMap<>();
 
     /** Whether the rows of a variant share a lone fork. */
     boolean sharesForks;
@@ -113,7 +120,7 @@ public final class FakeForks implements ForkLauncher {
         nowNs += warmUp.toNanos();
         return crashingAlone.contains(row.name())
                 ? outcome(null, "crashed alone", Map.of(), List.of(), startNs)
-                : outcome(result(row, 1), "", Map.of(), List.of(), startNs);
+                : outcome(result(row, 1), "", notesAlone.getOrDefault(row.name(), Map.of()), List.of(), startNs);
     }
 
     @Override
@@ -201,6 +208,9 @@ public final class FakeForks implements ForkLauncher {
                             counter.metric().id(), value, counter.metric().unit(), AggregationPolicy.AVG)));
             if (clientCpuNs > 0) {
                 metrics.add(new ScalarResult(IterationMetrics.CLIENT_CPU, clientCpuNs, "ns/op", AggregationPolicy.AVG));
+            }
+            if (processCpuNs > 0) {
+                metrics.add(new ScalarResult(Metrics.PROCESS_CPU.id(), processCpuNs, "ns/op", AggregationPolicy.AVG));
             }
             return result(row, Mode.Throughput, metrics);
         }

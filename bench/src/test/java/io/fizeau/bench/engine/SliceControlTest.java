@@ -39,13 +39,17 @@ class SliceControlTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0.05, 1, 0, 0.01",
-        "0.13, 1, 0, 0.05",
-        "0.05, 1.25, 0.95, 1",
-        "0.13, 1.25, 0.9, 1",
-        "0.13, 1.43, 0.99, 1"
+        "false, 0.05, 1, 0, 0.01",
+        "false, 0.13, 1, 0, 0.05",
+        "false, 0.05, 1.25, 0.95, 1",
+        "false, 0.13, 1.25, 0.9, 1",
+        "false, 0.13, 1.43, 0.99, 1",
+        "true, 0.13, 1, 0, 0.07",
+        "true, 0.13, 1.08, 0.85, 1",
+        "true, 0.13, 1.13, 0.99, 1"
     })
-    void shouldKeepTheSlicesOfServersOnlyIfTheyHideNoWait(double noise, double distortion, double min, double max) {
+    void shouldKeepTheSlicesOfServersOnlyIfTheyHideNoWait(
+            boolean knowsServerCpu, double noise, double distortion, double min, double max) {
         DoubleSupplier host = () -> Math.exp(noise * random.nextGaussian());
         int dropCount = 0;
         for (int trial = 0; trial < TRIALS; trial++) {
@@ -54,7 +58,8 @@ class SliceControlTest {
             do {
                 double shared = host.getAsDouble();
                 conclusion = control.add(
-                        servers(1, shared, shared), servers(distortion, host.getAsDouble(), host.getAsDouble()));
+                        servers(knowsServerCpu, 1, shared, shared),
+                        servers(knowsServerCpu, distortion, host.getAsDouble(), host.getAsDouble()));
             } while (conclusion.mustRepeat() && conclusion.distortion().isEmpty());
             dropCount += conclusion.distortion().isEmpty() ? 0 : 1;
         }
@@ -62,8 +67,8 @@ class SliceControlTest {
         assertThat(dropCount / (double) TRIALS).isBetween(min, max);
     }
 
-    /** The second server waits, which lowers its rate, but does not change the client's CPU time per request. */
-    private Map<PlannedRow, ForkOutcome> servers(double waitFactor, double... hostFactors) {
+    /** The second server waits, which lowers its rate, but does not change the CPU time per request. */
+    private Map<PlannedRow, ForkOutcome> servers(boolean knowsServerCpu, double waitFactor, double... hostFactors) {
         Map<PlannedRow, ForkOutcome> outcomes = new LinkedHashMap<>();
         for (double hostFactor : hostFactors) {
             double factor = outcomes.isEmpty() ? 1 : waitFactor;
@@ -72,6 +77,7 @@ class SliceControlTest {
             forks.timeNs = any -> 100 * hostFactor * factor;
             forks.counters = any -> Map.of(Counter.MAX_IN_FLIGHT, 10.0);
             forks.clientCpuNs = 50 * hostFactor;
+            forks.processCpuNs = knowsServerCpu ? (50 + 3 * random.nextGaussian()) * hostFactor : 0;
             outcomes.put(row, forks.run(row, 0, 0));
         }
         return outcomes;

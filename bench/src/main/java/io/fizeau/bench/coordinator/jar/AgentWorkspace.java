@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.bench.agent.BackgroundCpu;
 import io.fizeau.bench.agent.BenchmarkListMain;
 import io.fizeau.bench.agent.BriefRunMain;
 import io.fizeau.bench.agent.CpuThrottling;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 /** A temporary directory with the agent's jar, and a directory for each process that uses it. Used by one thread. */
 final class AgentWorkspace implements AutoCloseable {
     private static final List<Class<?>> AGENT_CLASSES = List.of(
+            BackgroundCpu.class,
             BenchmarkListMain.class,
             BriefRunMain.class,
             CpuThrottling.class,

@@ -57,7 +57,13 @@ final class JarLauncher implements ForkLauncher {
 
     @Override
     public ForkOutcome run(final PlannedRow row, final int index, final int round) {
-        final ForkOutcome outcome = run(plan.fork(row), List.of(), List.of());
+        final ForkOutcome outcome = JobControl.repeatIfSuspended(
+                () -> runOnce(
+                        plan.fork(row),
+                        List.of(),
+                        List.of(),
+                        plan.schedule().slicedRows().contains(row)),
+                () -> {});
         invocationNsByScenario.merge(
                 row.scenarioLabel(), Long.parseLong(outcome.notes().getOrDefault(Notes.INVOCATION_NS, "0")), Math::max);
         return outcome;
@@ -65,17 +71,23 @@ final class JarLauncher implements ForkLauncher {
 
     /** Runs a fork alone, with further options for JMH and for the JVM. Repeats it if the run was suspended meanwhile. */
     ForkOutcome run(final JarFork fork, final List<String> jmhOptions, final List<String> jvmOptions) {
-        return JobControl.repeatIfSuspended(() -> runOnce(fork, jmhOptions, jvmOptions), () -> {});
+        return JobControl.repeatIfSuspended(() -> runOnce(fork, jmhOptions, jvmOptions, false), () -> {});
     }
 
-    private ForkOutcome runOnce(final JarFork fork, final List<String> jmhOptions, final List<String> jvmOptions) {
+    private ForkOutcome runOnce(
+            final JarFork fork,
+            final List<String> jmhOptions,
+            final List<String> jvmOptions,
+            final boolean watchesBackground) {
         final Path directory = newDirectory();
         final List<String> options = new ArrayList<>(List.of("-prof", ForkExit.class.getName()));
         options.addAll(jmhOptions);
+        final Properties settings = settings(fork, directory, options, jvmOptions);
+        settings.setProperty(WarmUpMonitor.BACKGROUND, Boolean.toString(watchesBackground));
         final JarProcess process = start(
                 fork,
                 directory,
-                settings(fork, directory, options, jvmOptions),
+                settings,
                 AgentWorkspace.runnerJvm(fork.variant(), fork.catalog().jmhProperties()));
         final boolean hasExited;
         try (process) {

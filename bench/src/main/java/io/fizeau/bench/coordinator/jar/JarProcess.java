@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.bench.agent.BackgroundCpu;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.agent.WarmUpMonitor;
@@ -9,6 +10,7 @@ import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.ForkProcess;
 import io.fizeau.bench.engine.ProcessTree;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import java.io.IOException;
@@ -126,6 +128,12 @@ final class JarProcess implements ForkProcess {
                         Integer.toString(fork.benchmark().operationsPerInvocation(options)),
                 Notes.INVOCATION_NS, warmUp.getProperty(WarmUpMonitor.INVOCATION_NS, ""),
                 Notes.RESIDENT_BYTES, warmUp.getProperty(WarmUpMonitor.RESIDENT_BYTES, "")));
+        final double background = Double.parseDouble(warmUp.getProperty(WarmUpMonitor.BACKGROUND, "0"));
+        if (background > BackgroundCpu.MAX_FRACTION) {
+            notes.put(
+                    Notes.UNSLICED,
+                    "work beside JMH's threads takes " + NumberFormats.percent(background) + " of a CPU");
+        }
         notes.values().removeIf(String::isEmpty);
         return notes;
     }

@@ -26,6 +26,7 @@ class SlicePlanIT {
                 "--transports tcp-nio --suites roundtrip      | not sliced (nothing to compare)",
                 "--against self --suites TinyBenchmark.sampled --transports inproc | not sliced (a plain JMH benchmark)",
                 "--baseline aeron-udp                         | Preset overview",
+                "--transports tcp-nio,udp?mtu=512 --suites roundtrip --baseline udp | 2 rows",
                 "--transports tcp-nio,aeron-udp?liveness=1s --suites roundtrip | not sliced (a transport cannot be suspended)",
                 "--seed 1                                     | time-sliced: roundtrip, throughput; not sliced (emulated link): recovery",
                 "--preset overview --suites recovery          | 4 rows, 4 rounds, 8 forks",

@@ -49,6 +49,10 @@ class HttpServerIT extends DifferentialCases {
                 this::checkExample,
                 "background-work",
                 this::checkBackgroundWork,
+                "mild-limit",
+                () -> checkTokenBucket(1_000, 0.86),
+                "timer",
+                () -> checkTimer(1_000, 6, 100),
                 "fastest",
                 () -> checkAgainstWrk(500));
     }
@@ -73,7 +77,7 @@ class HttpServerIT extends DifferentialCases {
                         "/sleep/" + 4 * serviceUs,
                         "/drop/" + 4 * serviceUs + '/' + random.nextInt(10, 19),
                         "unanswered");
-            case 8 -> checkTokenBucket(serviceUs, random.nextDouble(0.4, 0.7));
+            case 8 -> checkTokenBucket(serviceUs, random.nextDouble(0.4, 0.86));
             case 9 -> checkRunningServers("/work/" + serviceUs, "/defer/" + serviceUs);
             default -> checkManagedAgainstWrk("/work/" + serviceUs, "throughput", 0.1);
         }
@@ -101,6 +105,18 @@ class HttpServerIT extends DifferentialCases {
                 .matcher(checkGateFails(path, "/limit/" + workUs + '/' + ratePerSecond, "throughput"));
         assertThat(rate.find()).isTrue();
         assertBetween(Arrivals.parseRate(rate.group(1)) / ratePerSecond, 0.9, 1.15);
+    }
+
+    /** A timer goes on while its server is stopped. The ratio of the rates is known from the share of the time that it takes. */
+    private void checkTimer(long workUs, int pauseMs, int periodMs) throws Exception {
+        CommandResult result = fizeau(
+                "run %s/spin/%s --url http://{host}:{port}/sweep/%s/%s/%s --suites throughput --rounds 4",
+                managed(), workUs, workUs, pauseMs, periodMs);
+        System.out.print(result.text());
+        Matcher change = Pattern.compile("(\\S+)% slower").matcher(result.text());
+        double expected = 100.0 * pauseMs / (periodMs - pauseMs);
+        assertThat(change.find()).isTrue();
+        assertBetween(Double.parseDouble(change.group(1)), expected - 3, expected + 3);
     }
 
     private void checkRunningServers(String baselinePath, String candidatePath) throws Exception {

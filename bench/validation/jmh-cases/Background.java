@@ -1,0 +1,153 @@
+package cases;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+
+/** Changes whose cost arises beside the benchmark's thread, or over time. Side.NEW is false in old.jar and true in new.jar. */
+public class Background {
+    static final long OPERATION_NS = 10_000;
+
+    static void spin(long ns) {
+        for (long end = System.nanoTime() + ns; System.nanoTime() < end; ) {}
+    }
+
+    @State(Scope.Benchmark) @BenchmarkMode(Mode.AverageTime) @OutputTimeUnit(TimeUnit.NANOSECONDS)
+    @Warmup(iterations = 1, time = 1) @Measurement(iterations = 1, time = 1)
+    public abstract static class Base {}
+
+    /** The new side's writer takes a percentage longer than the operation that feeds its bounded queue. */
+    public static class Writer extends Base {
+        @Param("14") int percent;
+        volatile long added;
+        volatile long written;
+        volatile boolean isRunning = true;
+
+        @Setup public void start() {
+            new Thread(() -> {
+                while (isRunning) {
+                    if (written < added) {
+                        spin(Side.NEW ? OPERATION_NS * (100 + percent) / 100 : OPERATION_NS / 2);
+                        written++;
+                    }
+                }
+            }).start();
+        }
+
+        @Benchmark public void run() {
+            spin(OPERATION_NS);
+            while (added - written >= 512) {}
+            added++;
+        }
+
+        @TearDown public void stop() { isRunning = false; }
+    }
+
+    /** The new side's housekeeping excludes the operations for a percentage of each period. Its thread ends in the teardown. */
+    public static class Timer extends Base {
+        @Param("5") int percent;
+        @Param("100") int periodMs;
+        final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        volatile boolean isSweeping;
+
+        @Setup public void start() {
+            ThreadMXBean cpu = ManagementFactory.getThreadMXBean();
+            timer.scheduleAtFixedRate(() -> {
+                isSweeping = true;
+                long endNs = cpu.getCurrentThreadCpuTime() + (Side.NEW ? 10_000L * percent * periodMs : 0);
+                while (cpu.getCurrentThreadCpuTime() < endNs) {
+                    spin(OPERATION_NS);
+                }
+                isSweeping = false;
+            }, 0, periodMs, TimeUnit.MILLISECONDS);
+        }
+
+        @Benchmark public void run() {
+            while (isSweeping) {}
+            spin(OPERATION_NS);
+        }
+
+        @TearDown public void stop() throws InterruptedException {
+            timer.shutdown();
+            timer.awaitTermination(1, TimeUnit.MINUTES);
+        }
+    }
+
+    /** The new side keeps more objects alive, which only the collector visits. */
+    public static class Marking extends Base {
+        @Param("2000000") int objects;
+        Object[] chain;
+
+        @Setup public void fill() {
+            for (int i = 0; i < (Side.NEW ? objects : 100_000); i++) {
+                chain = new Object[] {chain};
+            }
+        }
+
+        @Benchmark @Fork(jvmArgs = {"-XX:+UseZGC", "-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch"})
+        public byte[] run() {
+            spin(500);
+            return new byte[2048];
+        }
+    }
+
+    /** The new side writes all over an old array, whose cards G1 refines concurrently. With one slot, both sides are ordinary. */
+    public static class Refinement extends Base {
+        @Param("4000000") int slots;
+        final Object value = new Object();
+        Object[] table;
+        int random = 1;
+
+        @Setup public void fill() {
+            table = new Object[slots];
+            System.gc();
+        }
+
+        @Benchmark @Fork(jvmArgs = {"-XX:+UseG1GC", "-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch"})
+        public byte[] run() {
+            spin(500);
+            random = random * 1664525 + 1013904223;
+            table[Side.NEW ? (random >>> 8) % slots : 0] = value;
+            return new byte[256];
+        }
+    }
+
+    /** The new side's operation grows by a percentage in each second of its work. It declares no iterations. */
+    @State(Scope.Thread) @BenchmarkMode(Mode.AverageTime) @OutputTimeUnit(TimeUnit.NANOSECONDS)
+    public static class Leak {
+        @Param("2.5") double percent;
+        final int[] listeners = new int[1 << 20];
+        long startNs;
+        long workNs;
+        int calls;
+        int count = 2000;
+
+        @Benchmark public int run() {
+            if (calls++ % 100 == 0) {
+                long nowNs = System.nanoTime();
+                workNs += calls > 1 && nowNs - startNs < 5_000_000 ? nowNs - startNs : 0; // not while it is suspended
+                startNs = nowNs;
+                count = 2000 + (Side.NEW ? (int) (20 * percent * workNs / 1e9) : 0);
+            }
+            int hash = 0;
+            for (int i = 0; i < count; i++) {
+                hash = 31 * hash + listeners[i];
+            }
+            return hash;
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.fizeau.validation.differential;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.results.compare.GateOutcome;
+import io.fizeau.results.compare.RegressionGate;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
+import io.fizeau.results.run.Slices;
+import io.fizeau.results.stats.RatioEstimate;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.function.Executable;
+
+/** Runs the gate on changes whose cost arises in another thread or grows over time, and compares its ratio with plain JMH's. */
+@Tag("background")
+class BackgroundWorkIT extends DifferentialCases {
+    private static final int REFERENCE_ROUNDS = 4;
+    private static final double TOLERANCE = 0.03;
+    private static final double CLEAR_REGRESSION = 1.13;
+
+    private final Map<Boolean, JmhProject> sides = new HashMap<>();
+
+    @Override
+    Map<String, Executable> fixedCases() {
+        return Map.of(
+                "writer", () -> checkRatio("Writer"),
+                "timer", () -> checkRatio("Timer"),
+                "zgc", () -> checkRatio("Marking"),
+                "g1", () -> checkRatio("Refinement"),
+                "leak", () -> checkLeak("Leak"),
+                "ordinary", this::checkOrdinary);
+    }
+
+    @Override
+    void checkDrawn(SplittableRandom random, int number) throws Exception {
+        switch (number % 5) {
+            case 1 -> checkRatio("Writer -p percent=" + random.nextInt(3, 30));
+            case 2 ->
+                checkRatio(
+                        "Timer -p percent=%d -p periodMs=%d".formatted(random.nextInt(2, 16), random.nextInt(10, 250)));
+            case 3 -> checkRatio("Marking -p objects=" + random.nextInt(200_000, 4_000_000));
+            case 4 -> checkRatio("Refinement -p slots=" + (int) logUniform(random, 1e4, 8e6));
+            default -> checkLeak("Leak -p percent=" + Math.round(logUniform(random, 2, 20)));
+        }
+    }
+
+    private void checkRatio(String arguments) throws Exception {
+        RunEvaluation evaluation = RunEvaluation.of(gate(arguments));
+        RatioEstimate own = evaluation.comparisons().get(0).ratio();
+        double[] baseline = new double[REFERENCE_ROUNDS];
+        double[] candidate = new double[REFERENCE_ROUNDS];
+        for (int round = 0; round < REFERENCE_ROUNDS; round++) {
+            baseline[round] =
+                    side(false).measure(arguments).at("/primaryMetric/score").asDouble();
+            candidate[round] =
+                    side(true).measure(arguments).at("/primaryMetric/score").asDouble();
+        }
+        RatioEstimate plain = RatioEstimate.paired(baseline, candidate);
+        System.out.printf("  plain JMH: %.3f (%.3f to %.3f)%n", plain.ratio(), plain.low(), plain.high());
+
+        assertBetween(
+                plain.ratio(),
+                Math.min(own.low(), own.ratio() - Math.max(TOLERANCE, plain.ratio() - plain.low())),
+                Math.max(own.high(), own.ratio() + Math.max(TOLERANCE, plain.high() - plain.ratio())));
+        if (plain.low() > CLEAR_REGRESSION) {
+            assertThat(evaluation.gate().outcome()).isNotEqualTo(GateOutcome.PASSED);
+        }
+    }
+
+    private void checkLeak(String arguments) throws Exception {
+        assertThat(RunEvaluation.of(gate(arguments)).gate().outcome()).isNotEqualTo(GateOutcome.PASSED);
+    }
+
+    /** One thread that allocates under G1. */
+    private void checkOrdinary() throws Exception {
+        Run run = gate("Refinement -p slots=1");
+
+        assertThat(run.rows()).flatMap(Row::forks).allMatch(Slices::isSliced);
+        assertThat(RunEvaluation.of(run).gate().outcome()).isEqualTo(GateOutcome.PASSED);
+    }
+
+    private Run gate(String arguments) throws Exception {
+        System.out.println("  " + arguments);
+        Run run = side(true)
+                .compareWith(side(false).classPath(), "--fail-on-regression --time-limit 60s -- " + arguments);
+        RunEvaluation evaluation = RunEvaluation.of(run);
+        RegressionGate gate = evaluation.gate();
+        System.out.printf(
+                "  %s after %d rounds; %s%n",
+                evaluation.comparisons().get(0).outcomeText(),
+                run.rows().get(0).forks().size(),
+                gate.lines());
+        return run;
+    }
+
+    private JmhProject side(boolean isNew) throws Exception {
+        if (!sides.containsKey(isNew)) {
+            sides.put(isNew, JmhProject.compile(home, "Background", isNew, "1.37"));
+        }
+        return sides.get(isNew);
+    }
+}
