@@ -31,6 +31,7 @@
   <properties>
     <!-- With invokedynamic, each concatenation would generate classes while a fork starts, and keep its JIT compilers busy. -->
     <string.concat>-XDstringConcat=inline</string.concat>
+    <!-- The jars run in the JVM under test, and `java: 17` compares that JDK with a newer one. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes the build reproducible. -->
@@ -62,20 +63,22 @@
     <test.tags.surefire>${test.tags}</test.tags.surefire>
 
     <!-- Versions that are used more than once, or recorded in the run manifest. -->
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <jmh.version>1.37</jmh.version>
+    <!-- The client, the driver, the archive and the cluster must be of one release. -->
     <aeron.version>1.51.0</aeron.version>
-    <agrona.version>2.6.0</agrona.version>
+    <agrona.version>2.6.1</agrona.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <async-profiler.version>4.6</async-profiler.version>
-    <jna.version>5.18.1</jna.version>
+    <jna.version>5.19.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jcstress.version>0.16</jcstress.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <auto-service.version>1.1.1</auto-service.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <surefire.version>3.6.1</surefire.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <surefire.version>3.7.0</surefire.version>
   </properties>
 
   <dependencyManagement>
@@ -155,19 +158,19 @@
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
-        <version>2.0.17</version>
+        <version>2.0.20</version>
       </dependency>
 
       <!-- Compression. The old Maven coordinates of LZ4 relocate to these. -->
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.14.1</version>
+        <version>1.17.1</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.6.0-1</version>
+        <version>1.6.0-3</version>
       </dependency>
 
       <!-- Codecs. -->
@@ -193,7 +196,7 @@
       <dependency>
         <groupId>io.microraft</groupId>
         <artifactId>microraft</artifactId>
-        <version>0.7</version>
+        <version>0.9</version>
         <exclusions>
           <!-- A build plugin that MicroRaft declares as a dependency by mistake. -->
           <exclusion>
@@ -212,7 +215,7 @@
       <dependency>
         <groupId>org.conscrypt</groupId>
         <artifactId>conscrypt-openjdk-uber</artifactId>
-        <version>2.9.0</version>
+        <version>2.10.0</version>
       </dependency>
 
       <!-- Command line, files, statistics -->
@@ -229,7 +232,7 @@
       <dependency>
         <groupId>org.yaml</groupId>
         <artifactId>snakeyaml</artifactId>
-        <version>2.5</version>
+        <version>2.7</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -263,7 +266,7 @@
       <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
-        <version>1.0.0</version>
+        <version>1.0.1</version>
       </dependency>
 
       <!-- Compiler plugins: the annotation processor paths use these versions. -->
@@ -304,18 +307,18 @@
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
-        <version>1.5.0</version>
+        <version>1.5.1</version>
       </dependency>
       <!-- Apache's Parquet reader, with the Hadoop classes that it needs. -->
       <dependency>
         <groupId>blue.strategic.parquet</groupId>
         <artifactId>parquet-floor</artifactId>
-        <version>1.51</version>
+        <version>2.3</version>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
-        <version>4.3.0</version>
+        <version>4.4.1</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jcstress</groupId>
@@ -392,22 +395,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -415,7 +418,7 @@
           <version>3.3.4</version>
           <configuration>
             <distributionType>only-script</distributionType>
-            <mavenVersion>3.9.14</mavenVersion>
+            <mavenVersion>3.10.3</mavenVersion>
           </configuration>
         </plugin>
 
@@ -477,24 +480,24 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
 
         <!-- Only in the profile release. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.1</version>
+          <version>2.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <goals>
@@ -506,7 +509,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.11.2</version>
+          <version>3.12.0</version>
           <executions>
             <execution>
               <goals>
@@ -537,19 +540,19 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
 
         <!-- Only in the profile checks. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -559,14 +562,14 @@
             <dependency>
               <groupId>com.puppycrawl.tools</groupId>
               <artifactId>checkstyle</artifactId>
-              <version>12.3.1</version>
+              <version>${checkstyle.version}</version>
             </dependency>
           </dependencies>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -732,7 +735,7 @@
                       <version>[17,)</version>
                     </requireJavaVersion>
                     <requireMavenVersion>
-                      <version>[3.8.7,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <requirePluginVersions/>
                     <banDuplicatePomDependencyVersions/>
@@ -1067,6 +1070,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- The last versions of the static checks that run on JDK 17. -->
+    <profile>
+      <id>jdk17</id>
+      <activation>
+        <jdk>[17,21)</jdk>
+      </activation>
+      <properties>
+        <checkstyle.version>12.3.1</checkstyle.version>
+        <errorprone.version>2.42.0</errorprone.version>
+      </properties>
     </profile>
 
     <!-- Suppresses the warnings of JDK 24 and later about native calls (JNA, Aeron). -->

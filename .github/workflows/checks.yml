@@ -65,7 +65,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - run: ./mvnw -B -ntp verify
       - run: ./mvnw -B -ntp -Dfast -Prelease package

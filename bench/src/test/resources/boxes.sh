@@ -14,6 +14,7 @@
 #   boxes.sh drained DIR       succeeds if the Slurm queue is empty
 # Box 0 is the user's host, where commands run: nsenter --net=/run/netns/NAME-0. NAME is the last part of DIR.
 # $DIR/boxN.sh, if it exists, runs in the mount namespace of box N before its sshd starts.
+# $DIR/jdk is the default JDK of the boxes.
 # Each box has its own /tmp, which is $DIR/tmpN. DIR must be directly in /tmp.
 set -eu
 command=$1
@@ -45,7 +46,7 @@ AuthorizedKeysFile $dir/key.pub
 PidFile $dir/pid$box
 StrictModes no
 UsePAM no
-SetEnv HOME=$dir/box$box "JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true -XX:TieredStopAtLevel=1"
+SetEnv HOME=$dir/box$box JAVA_HOME=$dir/jdk "JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true -XX:TieredStopAtLevel=1"
 EOF
             printf 'Host box%s\n HostName 10.77.0.%s\n' "$box" "$box" >>"$dir/config"
             [ -f "$dir/box$box.sh" ] || : >"$dir/box$box.sh"

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the launcher on hosts that are network namespaces, with the real ssh and sshd. */
 @Tag("ci")
 class MultiHostIT {
+    private static final String OWN_JDK = Integer.toString(Runtime.version().feature());
     private static final List<String> SHORT_RUN = List.of(
             "--transports",
             "tcp-nio",
@@ -138,7 +139,7 @@ class MultiHostIT {
 
     @ParameterizedTest
     @CsvSource({
-        "mount -t tmpfs none /usr/lib/jvm, on box1: no Java 17 or newer was found",
+        "rm $dir/jdk && mount -t tmpfs none /usr/lib/jvm, on box1: no Java 17 or newer was found",
         "mount -t tmpfs -o size=9m none $dir/box1, on box1: .*No space left on device",
         "rm $dir/key.pub && touch $dir/key.pub, cannot log in to box1 by ssh: .*Permission denied"
     })
@@ -185,7 +186,7 @@ class MultiHostIT {
     private static Path otherJdk() throws IOException {
         try (Stream<Path> all = Files.list(Path.of("/usr/lib/jvm"))) {
             Optional<Path> other = all.filter(
-                            jdk -> !jdk.toString().contains("17") && Files.exists(jdk.resolve("bin/java")))
+                            jdk -> !jdk.toString().contains(OWN_JDK) && Files.exists(jdk.resolve("bin/java")))
                     .findFirst();
             assumeTrue(other.isPresent(), "there is no other JDK under /usr/lib/jvm");
             return other.orElseThrow();
@@ -200,7 +201,7 @@ class MultiHostIT {
             FizeauProcess run = hosts.fizeau("run --hosts localhost,box1", SHORT_RUN);
 
             assertThat(run.exitStatus()).as(run.out()).isEqualTo(2);
-            assertThat(run.out()).containsPattern("localhost has JDK 17.* and box1 has JDK");
+            assertThat(run.out()).containsPattern("localhost has JDK " + OWN_JDK + ".* and box1 has JDK");
         }
     }
 
@@ -238,7 +239,7 @@ class MultiHostIT {
             assertThat(run.exitStatus()).as(run.out()).isZero();
             assertThat(hosts.forkNotes()).isNotEmpty().allSatisfy(notes -> {
                 assertThat(notes.path("serverJvm").asText())
-                        .doesNotStartWith("17")
+                        .doesNotStartWith(OWN_JDK)
                         .endsWith("G1 heap 640m");
                 assertThat(notes.path("serverTransport").asText()).endsWith("+plugged");
                 assertThat(notes.path("serverCpu").asText()).isEqualTo("0");

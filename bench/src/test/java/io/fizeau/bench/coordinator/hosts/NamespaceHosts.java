@@ -47,6 +47,7 @@ public final class NamespaceHosts implements AutoCloseable {
                 "needs root and network namespaces");
         assumeTrue(sh("[ -x /usr/sbin/sshd ] && command -v ssh") == 0, "needs ssh and sshd: install openssh-server");
         NamespaceHosts boxes = new NamespaceHosts(Files.createTempDirectory(Path.of("/tmp"), "box"), count);
+        Files.createSymbolicLink(boxes.directory.resolve("jdk"), Path.of(System.getProperty("java.home")));
         // Uses the layout of a release, so that the launcher builds nothing.
         Path lib = Files.createDirectories(boxes.directory.resolve("release/lib"));
         Files.copy(SOURCES.resolve("fizeau"), lib.resolveSibling("fizeau"));
