@@ -18,6 +18,13 @@
       <groupId>org.java-websocket</groupId>
       <artifactId>Java-WebSocket</artifactId>
       <version>1.6.1</version>
+      <exclusions>
+        <!-- slf4j-nop depends on a newer version. -->
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The library logs through SLF4J. -->
     <dependency>
