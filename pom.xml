@@ -845,7 +845,9 @@
       <properties>
         <!-- `processing` is excluded, because it warns about every annotation that no processor claims. -->
         <lint>-Xlint:all,-processing</lint>
-        <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</errorprone>
+        <!-- Style checks that this code does not follow. The Error Prone of JDK 17 lacks some of them. -->
+        <errorprone.off>-XepIgnoreUnknownCheckNames -Xep:AnnotateFormatMethod:OFF -Xep:BoxingComparator:OFF -Xep:ExposedPrivateType:OFF -Xep:InlineFormatString:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ReferenceEquality:OFF</errorprone.off>
+        <errorprone>-Xplugin:ErrorProne ${errorprone.off} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</errorprone>
       </properties>
       <build>
         <plugins>

@@ -19,6 +19,8 @@
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- Above the default, because the multi-host tests are idle most of the time. -->
     <test.forks>3</test.forks>
+    <!-- The classes that Protobuf generates fail `serial`. -->
+    <lint>-Xlint:all,-processing,-serial</lint>
   </properties>
 
   <dependencies>

@@ -1,6 +1,5 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.results.suite.Metrics;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +24,7 @@ record ServerGains(Map<String, Double> factors, Map<String, Double> limits) {
     private static final double BLIND_LIMIT = 1.25;
 
     private static final String CLIENT_CPU = "client:cpu.norm";
+    private static final String PROCESS_CPU = "process:cpu.norm";
 
     /** Compares the outcomes of the same rows by both methods. */
     static ServerGains of(final Map<PlannedRow, ForkOutcome> sliced, final Map<PlannedRow, ForkOutcome> lone) {
@@ -86,7 +86,7 @@ record ServerGains(Map<String, Double> factors, Map<String, Double> limits) {
     }
 
     private static double cpuNs(final RunResult result) {
-        return score(result, CLIENT_CPU) + score(result, Metrics.PROCESS_CPU.id());
+        return score(result, CLIENT_CPU) + score(result, PROCESS_CPU);
     }
 
     private static double score(final RunResult result, final String label) {

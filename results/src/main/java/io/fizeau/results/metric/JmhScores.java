@@ -11,7 +11,6 @@ import io.fizeau.results.suite.Metric;
 import java.util.DoubleSummaryStatistics;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -54,7 +53,7 @@ final class JmhScores {
 
     /** Returns a reader, which is not thread-safe. Each fork has the score itself if the raw data do not show its own part. */
     static ForkMetric reader(final String label) {
-        final Map<JmhMetric, Optional<JmhPolicy>> policies = new IdentityHashMap<>();
+        final IdentityHashMap<JmhMetric, Optional<JmhPolicy>> policies = new IdentityHashMap<>();
         return fork -> fork.result()
                 .flatMap(result -> result.secondary(label)
                         .map(secondary -> policies.computeIfAbsent(secondary, any -> policy(result, secondary))

@@ -240,7 +240,7 @@ class CompareCommandTest {
 
     @Test
     void shouldFailAGateOnAllocationUnderTheLabelOfAnOlderJmh() throws IOException {
-        final String bytes = "\"\u00b7gc.alloc.rate.norm\": {\"score\": 1, \"scoreUnit\": \"B/op\", \"rawData\":"
+        final String bytes = "\"\u00b7gc.alloc.rate.norm\": {\"score\": %1$s, \"scoreUnit\": \"B/op\", \"rawData\":"
                 + " [[%1$s], [%1$s], [%1$s], [%1$s], [%1$s], [%1$s]]}";
         assertThat(gate(
                         olderJmhFile("a", "avgt", 100, String.format(bytes, "48.01")),

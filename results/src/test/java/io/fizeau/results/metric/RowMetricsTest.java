@@ -67,7 +67,7 @@ final class RowMetricsTest {
         final String metric = "{\"score\":%s,\"scoreUnit\":\"%s\",\"rawData\":[[%s,%s]]}";
         return ("{\"benchmark\":\"" + benchmark + "\",\"mode\":\"" + mode + "\",\"primaryMetric\":"
                         + metric.formatted(score, unit, score, score) + ",\"secondaryMetrics\":{\"gc.alloc.rate.norm\":"
-                        + metric.formatted(1, "B/op", 1, 1) + ",\"seen\":" + metric.formatted(7, "#", 7, 7))
+                        + metric.formatted(1, "B/op", 1, 1) + ",\"seen\":" + metric.formatted(14, "#", 7, 7))
                 + "}}";
     }
 }

@@ -9,7 +9,6 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-/** Writes the sysfs files that describe a CPU topology. */
 /** The CPUs of a host that does not exist, and that has no CPU quota. */
 public final class SyntheticSysfs {
     private final Path root;
