@@ -190,7 +190,9 @@ class ExportZipTest {
         for (final String table : List.of("runs", "rows", "forks", "percentiles")) {
             outputs.append(Files.readString(tables.resolve(table + ".csv")));
         }
-        return outputs.append(err).toString();
+        // Whether an export reports its progress depends on the clock.
+        return outputs.append(err.toString().replaceAll("read \\d+ of \\d+ runs\\R", ""))
+                .toString();
     }
 
     /** Writes a run with two closed-loop forks that have a histogram log. The second log is truncated. */
