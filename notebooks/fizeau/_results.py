@@ -7,6 +7,7 @@ import glob
 import io
 import json
 import os
+import re
 import shutil
 import tempfile
 import warnings
@@ -30,6 +31,7 @@ _TABLES = [
     *("comparisons", "findings", "forks", "histograms", "iterations", "pauses", "percentiles", "timelines"),
     *("brackets", "variants"),
 ]
+_FORMULA = re.compile(r"'+\s*(=|[-+@].*[(|!])", re.DOTALL)
 # The export repeats these columns of a row in other tables. Here the parameters replace them.
 _REPEATED = ["benchmark", "variant", "transport", "message_bytes", "rate", "impair"]
 _LEADING = ["run", "side", "suite", "benchmark", "name"]
@@ -92,7 +94,13 @@ def _lacks_named_run(errors: str, arguments: list[str]) -> bool:
 
 def _read_csv(source: object, **types: type) -> pd.DataFrame:
     types = {**dict.fromkeys(_TEXT_COLUMNS, str), **types}
-    return pd.read_csv(source, dtype=types, keep_default_na=False, na_values=[""], float_precision="round_trip")
+    table = pd.read_csv(source, dtype=types, keep_default_na=False, na_values=[""], float_precision="round_trip")
+    for name in table.select_dtypes(exclude=["number", "bool"]):
+        # The export puts an apostrophe before what a spreadsheet would take for a formula.
+        texts = {text: text[1:] for text in table[name].unique() if isinstance(text, str) and _FORMULA.match(text)}
+        if texts:
+            table[name] = table[name].replace(texts)
+    return table
 
 
 class _Export:

@@ -1,7 +1,10 @@
 package io.fizeau.results.cli;
 
 import io.fizeau.results.run.ResultsException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +25,8 @@ public final class CommandErrors {
     public static final String DEBUG_OPTION = "--debug";
 
     private static final int MAX_EDIT_DISTANCE = 2;
+    private static final int S_IFMT = 0xf000;
+    private static final int S_IFIFO = 0x1000;
 
     private final Predicate<Throwable> isBadInput;
 
@@ -101,13 +106,29 @@ public final class CommandErrors {
 
     private int execute(final CommandLine root, final ParseResult parseResult) {
         try {
-            return new RunLast().execute(parseResult);
+            final int status = new RunLast().execute(parseResult);
+            // Both only remember an error. Each check also flushes.
+            final boolean hasWriterFailed = root.getOut().checkError();
+            if (System.out.checkError() ? !isOutputAPipe() : hasWriterFailed) {
+                print(root, "the standard output cannot be written, so it is incomplete");
+                return ExitStatus.IO_ERROR;
+            }
+            return status;
         } catch (final ExecutionException e) {
             return onFailure(
                     root, parseResult, Optional.ofNullable(e.getCause()).orElse(e));
         } catch (final VirtualMachineError | LinkageError e) {
             // An uncaught error would exit with 1, which reports a regression.
             return onFailure(root, parseResult, e);
+        }
+    }
+
+    /** A pipe fails only if its reader, such as {@code head}, wants no more. */
+    private static boolean isOutputAPipe() {
+        try {
+            return ((Integer) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & S_IFMT) == S_IFIFO;
+        } catch (final IOException | UnsupportedOperationException e) {
+            return false;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.document.Csv;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
  * matching rows. This may be intended or a mistake, so such rows are compared only when forced.
  */
 final class RowMatcher {
+    private static final String RATE = "rate";
+
     private final boolean isForced;
     private final String baseLabel;
     private final String candidateLabel;
@@ -78,7 +81,16 @@ final class RowMatcher {
 
     /** Returns the key of a row with the {@link #conditions} of all runs, so that the keys match. */
     static RowKey key(final Row row, final Map<String, Set<String>> conditions) {
-        return row.keyWithConditions(conditions.getOrDefault(row.key().benchmark(), Set.of()));
+        final RowKey key =
+                row.keyWithConditions(conditions.getOrDefault(row.key().benchmark(), Set.of()));
+        final double rate = key.number(RATE);
+        if (row.suite().isEmpty() || !Double.isFinite(rate)) {
+            return key;
+        }
+        // A run keeps the spelling that its user typed.
+        final Map<String, String> params = new HashMap<>(key.params());
+        params.put(RATE, rate % 1_000 == 0 ? Csv.number(rate / 1_000) + 'k' : Csv.number(rate));
+        return new RowKey(key.benchmark(), params);
     }
 
     List<RowPairing> pairings() {

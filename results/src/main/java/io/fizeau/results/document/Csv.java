@@ -12,11 +12,23 @@ import java.util.stream.Collectors;
 public final class Csv {
     private static final Pattern ILLEGAL_CHARACTERS = Pattern.compile("[\\p{Cc}&&[^\\r\\n\\t]]");
 
+    /** What a spreadsheet would execute. Negative numbers and JVM options cannot call a function or a program. */
+    private static final Pattern FORMULA = Pattern.compile("'*\\s*(=|[-+@].*[(|!])", Pattern.DOTALL);
+
     private Csv() {}
 
     /** Returns one CSV line, including the line terminator. */
     public static String line(final List<String> fields) {
-        return fields.stream().map(Csv::field).collect(Collectors.joining(",", "", "\r\n"));
+        return fields.stream().map(Csv::asText).map(Csv::field).collect(Collectors.joining(",", "", "\r\n"));
+    }
+
+    /** Puts an apostrophe before a formula, which marks it as text. */
+    private static String asText(final String value) {
+        return !value.isEmpty()
+                        && !Character.isLetterOrDigit(value.charAt(0))
+                        && FORMULA.matcher(value).lookingAt()
+                ? '\'' + value
+                : value;
     }
 
     /**

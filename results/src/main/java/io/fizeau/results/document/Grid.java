@@ -314,16 +314,17 @@ public final class Grid {
     /** Renders the grid as a Markdown table. A heading becomes a row with a bold first cell. */
     public List<String> toMarkdown() {
         final List<String> text = new ArrayList<>();
-        text.add(markdownRow(columns.stream().map(GridColumn::heading).toList()));
+        text.add(markdownRow(
+                columns.stream().map(GridColumn::heading).map(Markdown::escape).toList()));
         text.add(markdownRow(
                 columns.stream().map(c -> c.isLeftAligned() ? ":--" : "--:").toList()));
         for (final List<String> cells : rows) {
             if (cells.size() > 1) {
-                text.add(markdownRow(cells));
+                text.add(markdownRow(cells.stream().map(Markdown::escape).toList()));
             } else {
                 final String[] heading = new String[columns.size()];
                 Arrays.fill(heading, "");
-                heading[0] = "**" + cells.get(0) + "**";
+                heading[0] = Markdown.bold(cells.get(0));
                 text.add(markdownRow(List.of(heading)));
             }
         }
@@ -331,9 +332,6 @@ public final class Grid {
     }
 
     private static String markdownRow(final List<String> cells) {
-        return "| "
-                + String.join(
-                        " | ",
-                        cells.stream().map(cell -> cell.replace("|", "\\|")).toList()) + " |";
+        return "| " + String.join(" | ", cells) + " |";
     }
 }

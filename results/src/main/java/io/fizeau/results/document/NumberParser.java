@@ -32,12 +32,12 @@ public final class NumberParser {
 
     /** Parses a duration such as {@code 1.5ms}. */
     public static double durationNs(final String text) {
-        return parse(text, TIME_UNITS);
+        return parse(text.replaceFirst("[\u00b5\u03bc]", "u"), TIME_UNITS);
     }
 
     /** Parses a bit rate such as {@code 50mbit}. */
     public static double bitsPerSecond(final String text) {
-        return parse(text, BIT_RATE_UNITS);
+        return parse(text.toLowerCase(Locale.ROOT), BIT_RATE_UNITS);
     }
 
     /** Parses a size with a binary suffix: {@code 64k} is 65,536. */
@@ -50,7 +50,12 @@ public final class NumberParser {
         final String number = text.strip().toLowerCase(Locale.ROOT);
         final double factor = number.endsWith("k") ? 1e3 : number.endsWith("m") ? 1e6 : 1;
         try {
-            return Double.parseDouble(factor == 1 ? number : number.substring(0, number.length() - 1)) * factor;
+            // Decimal arithmetic gives 1.1k exactly the value of 1100.
+            return factor == 1
+                    ? Double.parseDouble(number)
+                    : new BigDecimal(number.substring(0, number.length() - 1))
+                            .multiply(BigDecimal.valueOf(factor))
+                            .doubleValue();
         } catch (final NumberFormatException ignored) {
             return Double.NaN;
         }

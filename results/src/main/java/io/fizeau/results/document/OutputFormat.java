@@ -107,12 +107,12 @@ public enum OutputFormat {
     }
 
     private static String markdown(final Document document) {
-        final List<String> out = new ArrayList<>(List.of("**" + document.title() + "**", ""));
+        final List<String> out = new ArrayList<>(List.of(Markdown.bold(document.title()), ""));
         out.addAll(bullets(document.header()));
         for (final DocumentTable table : document.tables()) {
             out.add("");
             if (!table.title().isEmpty()) {
-                out.addAll(List.of("**" + table.title() + "**", ""));
+                out.addAll(List.of(Markdown.bold(table.title()), ""));
             }
             out.addAll(table.grid().toMarkdown());
             if (!table.footer().isEmpty()) {
@@ -121,14 +121,15 @@ public enum OutputFormat {
             }
         }
         out.add("");
-        document.footnotes().forEach(note -> out.add("- " + note));
+        document.footnotes().forEach(note -> out.add("- " + Markdown.escape(note)));
         out.addAll(bullets(document.footer()));
         return ControlCharacters.escapeAndJoin(out);
     }
 
     private static List<String> bullets(final List<LabeledText> labeledLines) {
         return labeledLines.stream()
-                .map(labeledLine -> "- " + Document.joinNonEmpty(": ", labeledLine.label(), labeledLine.text()))
+                .map(labeledLine ->
+                        "- " + Markdown.escape(Document.joinNonEmpty(": ", labeledLine.label(), labeledLine.text())))
                 .toList();
     }
 

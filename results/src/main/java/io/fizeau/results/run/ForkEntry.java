@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The manifest entry of one fork.
@@ -32,5 +33,12 @@ public record ForkEntry(
     /** Returns whether the fork saw corruption, loss or a safety violation. */
     public boolean hasViolation() {
         return findings.stream().anyMatch(ForkFinding::violates);
+    }
+
+    /** Returns a copy with further findings. */
+    ForkEntry withFindings(final List<ForkFinding> further) {
+        final List<ForkFinding> all =
+                Stream.concat(findings.stream(), further.stream()).toList();
+        return new ForkEntry(index, round, file, key, ok, reason, notes, all, duration);
     }
 }

@@ -2,6 +2,7 @@ package io.fizeau.results.run;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.fizeau.results.migration.AeronNakLabels;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

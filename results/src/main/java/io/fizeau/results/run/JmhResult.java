@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import io.fizeau.results.migration.RunMigration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,5 +79,23 @@ public record JmhResult(
         }
         varyingConditions.forEach(name -> allParams.put(name, conditions.getOrDefault(name, "")));
         return new RowKey(benchmark, allParams);
+    }
+
+    /** Returns a copy with today's names. */
+    JmhResult migrated(final RunMigration migration) {
+        final Map<String, JmhMetric> relabelled = new HashMap<>();
+        secondary.forEach((label, metric) -> relabelled.put(migration.label(label), metric));
+        return new JmhResult(
+                migration.benchmark(benchmark),
+                mode,
+                threads,
+                jdkVersion,
+                jvmArgs,
+                params,
+                primary,
+                relabelled,
+                conditions,
+                iterationSettings,
+                reports);
     }
 }

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fizeau.results.document.Json;
+import io.fizeau.results.migration.RunMigration;
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -24,14 +26,24 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads JSON files and reports each failure as a one-line {@link ResultsException}. */
 final class JsonFile {
+    private static final int MAX_DEPTH = 64;
+
+    /** The names of results that are not JSON, by the pattern of their start. */
+    private static final Map<String, String> OTHER_FORMATS = Map.of(
+            "\\W*Benchmark\"?[,;\\t]\"?Mode", "JMH's CSV result",
+            "\\W*(Benchmark .* Mode |JMH version)", "JMH's text output",
+            "(?s)\\W*(.*\\n)?\\s*\"?Value\\W+Percentile\\W+TotalCount",
+                    "a percentile distribution of HdrHistogram (.hgrm)");
+
     /** The parser factory. Its constraints limit the resources that an untrusted file can consume. */
     private static final JsonFactory PARSER_FACTORY = JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(64)
+                    .maxNestingDepth(MAX_DEPTH)
                     .maxNameLength(1 << 10)
                     .maxStringLength(1 << 20)
                     .build())
@@ -73,13 +85,13 @@ final class JsonFile {
         return tree == null ? MissingNode.getInstance() : tree;
     }
 
-    /** Reads a file, and throws a {@link ResultsException} if it has another schema. */
+    /** Reads a file as the expected schema. Throws a {@link ResultsException} unless it has that or an earlier one. */
     static JsonNode read(final RunFile file, final String expectedSchema) {
         final JsonNode root = read(file);
+        RunMigration.upgrade(root);
         final String schema = text(root, "schema");
         if (!schema.equals(expectedSchema)) {
-            throw file.invalid((schema.isEmpty() ? "names no schema" : "has schema \"" + schema + "\"")
-                    + "; this version reads \"" + expectedSchema + "\"");
+            throw file.invalid(ResultsException.unknownSchema(schema, expectedSchema));
         }
         return root;
     }
@@ -105,13 +117,24 @@ final class JsonFile {
         } catch (final JsonEOFException e) {
             throw file.invalid("is truncated: the JSON ends unexpectedly in line " + lineNumber(e), e);
         } catch (final JsonProcessingException e) {
-            throw file.invalid(
-                    isText(head) ? "is not JSON: syntax error in line " + lineNumber(e) : notTextMessage(file), e);
+            throw file.invalid(isText(head) ? syntaxMessage(head, e) : notTextMessage(file), e);
         } catch (final CharConversionException e) {
             throw file.invalid(notTextMessage(file), e);
         } catch (final IOException e) {
             throw file.invalid("cannot be read (" + e.getClass().getSimpleName() + ")", e);
         }
+    }
+
+    private static String syntaxMessage(final byte[] head, final JsonProcessingException e) {
+        if (e instanceof StreamConstraintsException) {
+            return "exceeds a limit: JSON may have " + MAX_DEPTH + " levels, names of 1 KiB and strings of 1 MiB";
+        }
+        final String text = new String(head, StandardCharsets.UTF_8);
+        return OTHER_FORMATS.entrySet().stream()
+                .filter(format -> Pattern.compile(format.getKey()).matcher(text).lookingAt())
+                .map(format -> "is " + format.getValue() + ", which has no forks: run JMH with -rf json")
+                .findFirst()
+                .orElse("is not JSON: syntax error in line " + lineNumber(e));
     }
 
     private static String notTextMessage(final RunFile file) {

@@ -60,8 +60,8 @@ public record Manifest(
         Map<String, String> server,
         String impairment,
         ComparisonPlan comparison) {
-    /** The only supported schema. */
-    public static final String SCHEMA = "fizeau.manifest/3";
+    /** The schema that this release writes. {@code RunMigration} converts the earlier ones. */
+    public static final String SCHEMA = "fizeau.manifest/4";
 
     /**
      * Returns the commit of a run's or a variant's build, with the suffix {@code -dirty} if the build had local

@@ -243,8 +243,11 @@ final class ManifestReader {
 
     static ReportedFork report(final JsonNode fork) {
         return new ReportedFork(
-                Collections.unmodifiableMap(Note.decode(textMap(fork.path("notes")))),
-                fork.path("findings").valueStream().map(ManifestReader::finding).toList());
+                Collections.unmodifiableMap(Note.decode(textMap(fork.path("notes")))), findings(fork.path("findings")));
+    }
+
+    static List<ForkFinding> findings(final JsonNode array) {
+        return array.valueStream().map(ManifestReader::finding).toList();
     }
 
     private static Optional<Duration> duration(final JsonNode fork) {

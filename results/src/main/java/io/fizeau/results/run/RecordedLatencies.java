@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import io.fizeau.results.migration.RunMigration;
 import io.fizeau.results.suite.SizeClass;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,9 +61,15 @@ public final class RecordedLatencies {
     /**
      * Finds the logs of a fork, whose names start with the same number as its result file.
      *
+     * @param storedBenchmark the name of the benchmark in the logs.
      * @param intervalCount the number of intervals in a complete log.
      */
-    static RecordedLatencies of(final RunFiles files, final ForkEntry fork, final int intervalCount) {
+    static RecordedLatencies of(
+            final RunFiles files,
+            final ForkEntry fork,
+            final String storedBenchmark,
+            final RunMigration migration,
+            final int intervalCount) {
         final String prefix = JMH_FILE.matcher(fork.file()).replaceFirst("histograms/$1-");
         final Map<String, RunFile> logs = new HashMap<>();
         for (final RunFile log : files.list(prefix)) {
@@ -70,7 +77,7 @@ public final class RecordedLatencies {
             if (fileSuffix.endsWith(SUFFIX)) {
                 files.budget().reserve(HANDLE_BYTES + log.toString().length());
                 final String label = fileSuffix.substring(0, fileSuffix.length() - SUFFIX.length());
-                logs.put(label, log);
+                logs.put(migration.label(label), log);
             }
         }
         return new RecordedLatencies(
@@ -84,7 +91,7 @@ public final class RecordedLatencies {
                 Optional.of(prefix + LinkSample.FILE_SUFFIX)
                         .filter(files::contains)
                         .map(files::file),
-                fork.key().benchmark(),
+                storedBenchmark,
                 intervalCount);
     }
 

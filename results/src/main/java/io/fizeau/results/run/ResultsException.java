@@ -48,6 +48,14 @@ public final class ResultsException extends RuntimeException {
         return new ResultsException(directory, "cannot be written to (" + e + ")", e);
     }
 
+    /** Returns the problem of a file whose schema this release neither writes nor migrates. */
+    public static String unknownSchema(final String schema, final String latestSchema) {
+        return schema.isEmpty()
+                ? "names no schema; this version reads \"" + latestSchema + '"'
+                : "has schema \"" + schema + "\", but this version reads only the released ones up to \"" + latestSchema
+                        + "\": use a newer Fizeau";
+    }
+
     /** Returns the exception for an input that contains no measurements. */
     static ResultsException emptyRun(final Path file, final String problem) {
         return new ResultsException(file + ": " + problem, null, true);

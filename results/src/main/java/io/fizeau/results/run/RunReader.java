@@ -1,6 +1,7 @@
 package io.fizeau.results.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fizeau.results.migration.RunMigration;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,16 +117,17 @@ public final class RunReader {
     private Run parse(final RunFiles files) {
         if (RunParts.isSubmitted(files)) {
             final RunParts parts = new RunParts(files);
-            final Manifest manifest = ManifestReader.read(parts.manifest(), files);
-            return readWithManifest(files, manifest, new ArrayList<>(parts.problems()));
+            return readWithManifest(files, parts.manifest(), new ArrayList<>(parts.problems()));
         }
         if (files.isSingleFile() || !files.contains(MANIFEST)) {
             return readWithoutManifest(files);
         }
-        return readWithManifest(files, ManifestReader.read(manifestJson(files), files), new ArrayList<>());
+        return readWithManifest(files, manifestJson(files), new ArrayList<>());
     }
 
-    private Run readWithManifest(final RunFiles files, final Manifest manifest, final List<String> problems) {
+    private Run readWithManifest(final RunFiles files, final JsonNode json, final List<String> problems) {
+        final Manifest manifest = ManifestReader.read(json, files);
+        final RunMigration migration = RunMigration.of(json);
         if (manifest.forks().isEmpty()) {
             throw ResultsException.emptyRun(
                     files.location().resolve(MANIFEST),
@@ -135,7 +137,8 @@ public final class RunReader {
         final Map<RowKey, List<ForkResult>> rows = new LinkedHashMap<>();
         // Parsing the fork files dominates the read time, and there may be thousands.
         final List<ForkResult> forks = manifest.forks().parallelStream()
-                .map(entry -> Objects.requireNonNullElseGet(parsedForks.get(entry), () -> readFork(files, entry)))
+                .map(entry ->
+                        Objects.requireNonNullElseGet(parsedForks.get(entry), () -> readFork(files, entry, migration)))
                 .toList();
         for (int i = 0; i < forks.size(); i++) {
             final ForkResult fork = forks.get(i);
@@ -149,7 +152,7 @@ public final class RunReader {
         return new Run(files.location(), files, manifest, true, rows(rows, manifest), problems, interventions);
     }
 
-    private static ForkResult readFork(final RunFiles files, final ForkEntry entry) {
+    private static ForkResult readFork(final RunFiles files, final ForkEntry entry, final RunMigration migration) {
         if (!entry.ok()) {
             return new ForkResult(entry, Optional.empty(), 0);
         }
@@ -162,16 +165,23 @@ public final class RunReader {
                         .invalid("fork " + entry.index() + " names a file outside the run: " + entry.file());
             }
             final RunFile file = files.file(entry.file());
-            final JmhResult result = JmhReader.read(file).stream()
-                    .filter(r -> r.benchmark().equals(entry.key().benchmark()))
+            final JmhResult stored = JmhReader.read(file).stream()
+                    .filter(r -> migration
+                            .benchmark(r.benchmark())
+                            .equals(entry.key().benchmark()))
                     .findFirst()
                     .orElseThrow(() -> file.invalid(
                             "contains no result of " + entry.key().simpleName() + ", which the manifest lists"));
+            final JmhResult result = stored.migrated(migration);
+            final JsonNode findings = migration.findings(
+                    entry.key().params(),
+                    label -> result.secondary(label).map(JmhMetric::score).orElse(Double.NaN));
             return new ForkResult(
-                    entry,
+                    entry.withFindings(ManifestReader.findings(findings)),
                     Optional.of(result),
                     0,
-                    RecordedLatencies.of(files, entry, Slices.loggedIntervalCount(result)));
+                    RecordedLatencies.of(
+                            files, entry, stored.benchmark(), migration, Slices.loggedIntervalCount(result)));
         } catch (final ResultsException e) {
             final String problem = e.messageRelativeTo(files.location());
             final ForkEntry failedEntry = new ForkEntry(

@@ -24,7 +24,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -92,6 +91,8 @@ public final class CsvExport {
      * closing without publishing keeps the previous files. Not thread-safe.
      */
     private static final class CsvFiles implements RecordSink, AutoCloseable {
+        private static final int MAX_HEADER_BYTES = 1_024;
+        private static final int MIN_COLUMNS = 5;
 
         private final Path directory;
         private final Map<StoreTable, BufferedWriter> writers = new EnumMap<>(StoreTable.class);
@@ -136,15 +137,22 @@ public final class CsvExport {
         private void requireReplaceable(final StoreTable table) throws IOException {
             final Path file = directory.resolve(table.label() + ".csv");
             if (Files.isRegularFile(file) && Files.size(file) > 0) {
-                final byte[] header = Csv.line(table.columns()).getBytes(StandardCharsets.UTF_8);
                 try (InputStream in = Files.newInputStream(file)) {
-                    if (!Arrays.equals(header, in.readNBytes(header.length))) {
+                    if (!isExportHeader(new String(in.readNBytes(MAX_HEADER_BYTES), StandardCharsets.UTF_8), table)) {
                         throw new ResultsException(
                                 file
                                         + ": exists and does not have the columns of this export; move it, or choose another --out");
                     }
                 }
             }
+        }
+
+        /** The header of an earlier release has other columns, but most of them still exist. */
+        private static boolean isExportHeader(final String text, final StoreTable table) {
+            final List<String> names = List.of(text.split("\r\n", 2)[0].split(",", -1));
+            return names.size() >= MIN_COLUMNS
+                    && names.get(0).equals(table.columns().get(0))
+                    && names.stream().filter(table.columns()::contains).count() > names.size() * 2 / 3;
         }
 
         /**

@@ -4,6 +4,7 @@ import io.fizeau.results.run.ResultsException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -51,6 +52,16 @@ final class DuckDb implements AutoCloseable {
     long execute(final String sql) {
         try (Statement statement = connection.createStatement()) {
             return statement.executeUpdate(sql);
+        } catch (final SQLException e) {
+            throw new ResultsException(message(e));
+        }
+    }
+
+    /** Executes an internally generated query for one Boolean, and returns whether it is true. */
+    boolean isTrue(final String sql) {
+        try (Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(sql)) {
+            return result.next() && result.getBoolean(1);
         } catch (final SQLException e) {
             throw new ResultsException(message(e));
         }

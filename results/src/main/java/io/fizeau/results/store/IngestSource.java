@@ -9,4 +9,8 @@ import java.nio.file.Path;
  * @param side the name that it shares with the other runs of its side.
  * @param fingerprint the fingerprint of the run's file sizes and modification times.
  */
-record IngestSource(String name, String side, Path location, String fingerprint) {}
+record IngestSource(String name, String side, Path location, String fingerprint) {
+    IngestSource withName(final String newName) {
+        return new IngestSource(newName, side, location, fingerprint);
+    }
+}

@@ -107,6 +107,10 @@ final class Ingestion {
             appendFileFingerprint(fingerprint, location);
             appendFileFingerprint(fingerprint, location.resolve("jmh"));
         }
+        // The next result of a CI job may have the same path, size and time.
+        if (Files.isRegularFile(location) && PackedRun.resolveArchive(location).isEmpty()) {
+            fingerprint.append(hash(location, RunFiles.open(location).jmhResults()));
+        }
         return fingerprint.toString();
     }
 

@@ -14,11 +14,15 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +32,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,8 +57,10 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     private final PartFiles files;
     private final TableAppenders tables;
     private final Map<String, StorePart> parts = new LinkedHashMap<>();
-    private final Map<String, StoredRun> runs = new TreeMap<>();
+    private final NavigableMap<String, StoredRun> runs = new TreeMap<>();
     private final Map<String, String> runNamesByHash = new HashMap<>();
+    /** The names of the runs that this export has found or added. */
+    private final Set<String> exportedNames = new HashSet<>();
     /** The buffered runs, by month. */
     private final Map<String, Map<String, StoredRun>> pendingRuns = new TreeMap<>();
 
@@ -125,12 +132,18 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
                     lock,
                     DuckDb.open(PartFiles.stagingDirectory(directory).resolve("spill")),
                     catalog.orElseGet(() -> new StoreCatalog(1, List.of(), List.of())));
-            store.files.deleteAllExcept(store.parts.keySet());
+            try {
+                store.files.deleteAllExcept(store.parts.keySet());
+                catalog.filter(stored -> stored.migration().isPresent()).ifPresent(store::upgrade);
+            } catch (final RuntimeException e) {
+                store.close();
+                throw e;
+            }
             return store;
         } catch (final OverlappingFileLockException e) {
             close(lock);
             throw new ResultsException(directory + ": is locked by another export; try again when it has finished");
-        } catch (final ResultsException e) {
+        } catch (final ResultsException | UncheckedIOException e) {
             close(lock);
             throw e;
         } catch (final IOException e) {
@@ -154,47 +167,101 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
 
     @Override
     public boolean isUpToDate(final IngestSource source) {
-        final StoredRun entry = runs.get(source.name());
-        if (entry == null) {
-            return false;
-        }
-        if (entry.stamp().equals(source.fingerprint())) {
-            return true;
-        }
-        if (!entry.location().equals(source.location().toString()) && Files.exists(Path.of(entry.location()))) {
-            throw new ResultsException(source.location()
-                    + ": skipped, because the store contains another run with the same name: " + entry.location()
-                    + "; name this one with NAME=RUN");
-        }
-        return false;
+        final Optional<StoredRun> entry = namesakes(source)
+                .filter(stored -> !stored.migrated() && stored.isUnchanged(source))
+                .findFirst();
+        entry.ifPresent(stored -> exportedNames.add(stored.run()));
+        return entry.isPresent();
     }
 
     @Override
     public Optional<String> findDuplicate(final IngestSource source, final String hash) {
-        return Optional.ofNullable(runNamesByHash.get(hash)).filter(name -> !name.equals(source.name()));
+        return Optional.ofNullable(runNamesByHash.get(hash))
+                .filter(name ->
+                        namesakes(source).noneMatch(stored -> stored.run().equals(name)));
+    }
+
+    /** Returns the runs of earlier exports that may be the source: those with its name, or with its side's name and a number. */
+    private Stream<StoredRun> namesakes(final IngestSource source) {
+        final String prefix = source.side() + ' ';
+        return Stream.concat(
+                        Stream.ofNullable(runs.get(source.name())),
+                        runs.subMap(prefix + '1', prefix + ':').values().stream())
+                .filter(stored -> !exportedNames.contains(stored.run()));
+    }
+
+    /** Returns the name of the same run in the store, or else a name that no run has. */
+    private String storedName(final IngestSource source, final String hash, final Run run) {
+        return namesakes(source)
+                .filter(stored -> stored.hash().equals(hash) || stored.isUnchanged(source) || continues(run, stored))
+                .map(StoredRun::run)
+                .findFirst()
+                .orElseGet(() -> Stream.concat(
+                                Stream.of(source.name()),
+                                Stream.iterate(2, number -> number + 1).map(number -> source.side() + ' ' + number))
+                        .filter(name -> !runs.containsKey(name) && !exportedNames.contains(name))
+                        .findFirst()
+                        .orElseThrow());
+    }
+
+    /** Returns whether a run is a later state of a stored one: it started at the same time, took its place, and has lost no fork. */
+    private boolean continues(final Run run, final StoredRun stored) {
+        final Instant startedAt = RunRecords.instantOrNull(run.manifest().startedAt());
+        final Path location = Path.of(stored.location());
+        if (startedAt == null || (!location.equals(run.location()) && Files.exists(location))) {
+            return false;
+        }
+        final List<StorePart> part = List.of(Objects.requireNonNull(parts.get(stored.part())));
+        return duckDb.isTrue("SELECT epoch_ms(any_value(started_at)) = " + startedAt.toEpochMilli()
+                + " AND sum(forks_ok) <= "
+                + run.rows().stream()
+                        .mapToInt(row -> row.successfulForks().size())
+                        .sum()
+                + " FROM (" + files.selectAll(part, StoreTable.RUNS) + ") JOIN ("
+                + files.selectAll(part, StoreTable.ROWS)
+                + ") USING (run) WHERE run = " + DuckDb.sqlLiteral(stored.run()));
     }
 
     @Override
     public List<String> accept(final IngestSource source, final String hash, final Run run) {
-        final List<String> problems;
+        final String name = storedName(source, hash, run);
+        final List<String> problems = new ArrayList<>();
         try {
-            problems = ResultsException.isolate(run.location(), () -> RunRecords.write(run, source, tables));
+            problems.addAll(ResultsException.isolate(
+                    run.location(), () -> RunRecords.write(run, source.withName(name), tables)));
         } catch (final ResultsException e) {
             // Commit the pending runs and discard the records of the failed run.
             commit(Set.of());
             tables.clear();
             throw e;
         }
+        if (!name.equals(source.name()) && !runs.containsKey(name)) {
+            problems.add("stored as '" + name + "', because another run has its name");
+        }
         pendingRuns
-                .computeIfAbsent(month(run, source.name()), month -> new TreeMap<>())
-                .put(
-                        source.name(),
-                        new StoredRun(source.name(), source.location().toString(), source.fingerprint(), hash, ""));
-        runNamesByHash.put(hash, source.name());
+                .computeIfAbsent(month(run, name), month -> new TreeMap<>())
+                .put(name, new StoredRun(name, source.location().toString(), source.fingerprint(), hash, "", false));
+        exportedNames.add(name);
+        runNamesByHash.values().remove(name);
+        runNamesByHash.put(hash, name);
         if (tables.recordCount() >= BATCH_RECORDS) {
             commit(Set.of());
         }
         return problems;
+    }
+
+    /** Rewrites the parts of an earlier release. They stay valid until the new catalog replaces theirs. */
+    private void upgrade(final StoreCatalog catalog) {
+        runs.replaceAll((name, entry) -> entry.asMigrated());
+        for (final StorePart part : catalog.parts()) {
+            write(
+                    part.month(),
+                    runsInParts(Set.of(part.name())),
+                    table -> "SELECT * EXCLUDE (month) FROM (" + catalog.select(directory, List.of(part), table) + ')');
+            parts.remove(part.name());
+        }
+        publish();
+        files.delete(catalog.files(directory));
     }
 
     private static String month(final Run run, final String name) {

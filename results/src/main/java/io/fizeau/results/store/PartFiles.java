@@ -46,8 +46,8 @@ final class PartFiles {
         long recordCount = 0;
         try {
             for (final StoreTable table : StoreTable.values()) {
-                final Path stagedFile = part.file(stagingDirectory(directory), table);
-                final Path file = part.file(directory, table);
+                final Path stagedFile = part.file(stagingDirectory(directory), table.label());
+                final Path file = part.file(directory, table.label());
                 Files.createDirectories(stagedFile.getParent());
                 Files.createDirectories(file.getParent());
                 recordCount += duckDb.execute("COPY (" + queryForTable.apply(table) + orderByClause(table) + ") TO "
@@ -78,8 +78,9 @@ final class PartFiles {
     /** Returns a query for all records of a table in the given parts. */
     String selectAll(final List<StorePart> parts, final StoreTable table) {
         return "SELECT * EXCLUDE (month) FROM "
-                + DuckDb.files(
-                        parts.stream().map(part -> part.file(directory, table)).toList());
+                + DuckDb.files(parts.stream()
+                        .map(part -> part.file(directory, table.label()))
+                        .toList());
     }
 
     /** Deletes the files of all parts except the given ones. Keeps Parquet files that are not named like a part. */
@@ -90,6 +91,17 @@ final class PartFiles {
                 if (matcher.find() && !parts.contains(matcher.group(1))) {
                     Files.delete(file);
                 }
+            }
+        } catch (final IOException e) {
+            throw ResultsException.unwritable(directory, e);
+        }
+    }
+
+    /** Deletes those of the files that exist. */
+    void delete(final List<Path> files) {
+        try {
+            for (final Path file : files) {
+                Files.deleteIfExists(file);
             }
         } catch (final IOException e) {
             throw ResultsException.unwritable(directory, e);

@@ -402,7 +402,7 @@ final class RunRecords {
         return Double.isFinite(value) ? Math.round(value) : null;
     }
 
-    private static @Nullable Instant instantOrNull(final String text) {
+    static @Nullable Instant instantOrNull(final String text) {
         try {
             // A signed year can be outside the range of an SQL timestamp.
             return text.isEmpty() || !Character.isDigit(text.charAt(0)) ? null : Instant.parse(text);

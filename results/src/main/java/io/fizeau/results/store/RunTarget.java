@@ -19,7 +19,7 @@ interface RunTarget {
     Optional<String> findDuplicate(IngestSource source, String hash);
 
     /**
-     * Adds a run, replacing any run of the same name.
+     * Adds a run. It replaces only an earlier state of the same run.
      *
      * @param hash the content hash.
      * @return one message per file of the run that could not be read.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.migration.StoreMigration;
 import io.fizeau.results.run.ResultsException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The catalog of a store, {@code store.json}: its Parquet files and the runs in them. Unlisted files are leftovers of
@@ -23,21 +26,14 @@ import java.util.Optional;
 record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredRun> runs) {
     private static final String FILE = "store.json";
 
-    /**
-     * The format version. Increment it whenever a column of {@link StoreTable} or a stored name, such as a metric name,
-     * changes. An export does not rewrite unchanged runs, so the store would otherwise mix both formats.
-     */
-    static final String SCHEMA = "fizeau.store/10";
-
     StoreCatalog(final int next, final Collection<StorePart> parts, final Collection<StoredRun> runs) {
-        this(SCHEMA, next, List.copyOf(parts), List.copyOf(runs));
+        this(StoreTable.SCHEMA, next, List.copyOf(parts), List.copyOf(runs));
     }
 
     /**
      * Reads the catalog of a store; empty if there is none.
      *
-     * @throws ResultsException if it cannot be read or has another format version. Such a store is not rebuilt
-     *     automatically, because it may hold the only copy of runs whose folders were deleted.
+     * @throws ResultsException if it cannot be read or has an unknown format version.
      */
     static Optional<StoreCatalog> read(final Path directory) {
         final Path file = directory.resolve(FILE);
@@ -47,16 +43,13 @@ record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredR
         try {
             final JsonNode root = Json.MAPPER.readTree(Files.readAllBytes(file));
             final String schema = root.path("schema").asText();
-            if (!schema.equals(SCHEMA)) {
-                throw new ResultsException(file + ": has schema \"" + schema + "\"; this version reads \"" + SCHEMA
-                        + "\". Another version of Fizeau wrote this store, with different columns or metric names:"
-                        + " run 'fizeau export' with a new --out directory, or remove " + directory
-                        + " and export again");
+            if (!schema.equals(StoreTable.SCHEMA) && StoreMigration.from(schema).isEmpty()) {
+                throw new ResultsException(file + ": " + ResultsException.unknownSchema(schema, StoreTable.SCHEMA));
             }
             return Optional.of(Json.MAPPER.treeToValue(root, StoreCatalog.class));
         } catch (final JsonProcessingException e) {
             throw new ResultsException(
-                    file + ": is not JSON, or is truncated: remove " + directory + " and export again");
+                    file + ": is not JSON, or is truncated: restore it, or export to a new directory with --out");
         } catch (final IOException e) {
             throw ResultsException.unreadable(file, e);
         }
@@ -67,8 +60,34 @@ record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredR
         OutputFile.write(directory.resolve(FILE), Json.MAPPER.writeValueAsString(this));
     }
 
-    /** Returns the files of a table. */
-    List<Path> files(final Path directory, final StoreTable table) {
-        return parts.stream().map(part -> part.file(directory, table)).toList();
+    /** Returns the migration of a store that an earlier release wrote. */
+    Optional<StoreMigration> migration() {
+        return StoreMigration.from(schema);
+    }
+
+    /** Returns the files of all tables. */
+    List<Path> files(final Path directory) {
+        return migration()
+                .map(StoreMigration::storedTables)
+                .orElseGet(() ->
+                        Stream.of(StoreTable.values()).map(StoreTable::label).toList())
+                .stream()
+                .flatMap(table -> parts.stream().map(part -> part.file(directory, table)))
+                .toList();
+    }
+
+    /** Returns the query for a table in some of the parts, with today's columns and {@code month}. */
+    String select(final Path directory, final List<StorePart> selectedParts, final StoreTable table) {
+        final UnaryOperator<String> stored = name -> DuckDb.files(
+                selectedParts.stream().map(part -> part.file(directory, name)).toList());
+        if (migration().isEmpty()) {
+            return "SELECT * FROM " + stored.apply(table.label());
+        }
+        final String relation = migration().get().relations(stored).get(table.label());
+        final String noRecords = "SELECT unnest(NULL::STRUCT(" + table.definition() + ", month VARCHAR)) WHERE false";
+        return relation == null
+                ? noRecords
+                : "SELECT " + String.join(", ", table.columns()) + ", month FROM (" + noRecords
+                        + " UNION ALL BY NAME FROM " + relation + ')';
     }
 }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  */
 record StorePart(String name, String month, long lines) {
     /** Returns the file of this part for a table. */
-    Path file(final Path directory, final StoreTable table) {
-        return directory.resolve(table.label()).resolve("month=" + month).resolve(name + ".parquet");
+    Path file(final Path directory, final String table) {
+        return directory.resolve(table).resolve("month=" + month).resolve(name + ".parquet");
     }
 }

@@ -13,8 +13,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -44,13 +42,13 @@ public final class StoreQuery {
         try (DuckDb duckDb = DuckDb.open(Path.of(""))) {
             final Connection connection = duckDb.connection();
             checkSelect(connection, sql);
-            final Set<String> allowedPaths = new TreeSet<>();
+            final Path root = directory.toAbsolutePath().normalize();
             for (final StoreTable table : StoreTable.values()) {
-                final List<Path> files =
-                        catalog.files(directory.toAbsolutePath().normalize(), table);
-                files.forEach(file -> allowedPaths.add(DuckDb.sqlLiteral(file.toString())));
-                duckDb.execute("CREATE VIEW " + table.label() + " AS SELECT * FROM " + DuckDb.files(files));
+                duckDb.execute("CREATE VIEW " + table.label() + " AS " + catalog.select(root, catalog.parts(), table));
             }
+            final List<String> allowedPaths = catalog.files(root).stream()
+                    .map(file -> DuckDb.sqlLiteral(file.toString()))
+                    .toList();
             duckDb.execute("SET allowed_paths = [" + String.join(", ", allowedPaths) + "]");
             duckDb.execute("SET enable_external_access = false");
             duckDb.execute("SET lock_configuration = true");

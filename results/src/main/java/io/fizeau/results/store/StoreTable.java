@@ -7,8 +7,6 @@ import java.util.Locale;
 /**
  * The exported tables, identical in CSV and Parquet. The first column is always the name of the run. Latencies are in
  * nanoseconds and rates per second. Unknown values are null, never zero.
- *
- * <p>A change to the columns requires a new format version in {@code StoreCatalog}.
  */
 public enum StoreTable {
     /** One record per run. */
@@ -72,6 +70,12 @@ public enum StoreTable {
     BRACKETS(
             "variant VARCHAR, transport VARCHAR, message_bytes BIGINT, impair VARCHAR, part BIGINT, sustained_per_s DOUBLE,"
                     + " failed_per_s DOUBLE, state VARCHAR, reason VARCHAR");
+
+    /**
+     * The format version of a store. Increment it whenever a column or a stored name, such as that of a metric, changes, and add a step
+     * to {@code StoreMigration}. A store would otherwise mix both formats.
+     */
+    public static final String SCHEMA = "fizeau.store/11";
 
     private final String definition;
 

@@ -323,9 +323,9 @@ class CompareCommandTest {
                 .isEqualTo("fizeau: " + empty
                         + ": is not a run folder: it contains neither manifest.json nor jmh/*.json\n");
         final Path newer = run("newer", 2, 1);
-        Files.writeString(newer.resolve("manifest.json"), "{\"schema\": \"fizeau.manifest/4\"}");
+        Files.writeString(newer.resolve("manifest.json"), "{\"schema\": \"fizeau.manifest/99\"}");
         assertThat(execute("compare", List.of(run("b", 3, 1), newer))).isEqualTo(2);
-        assertThat(err.toString()).contains("has schema \"fizeau.manifest/4\"").hasLineCount(1);
+        assertThat(err.toString()).contains("has schema \"fizeau.manifest/99\"").hasLineCount(1);
     }
 
     @Test

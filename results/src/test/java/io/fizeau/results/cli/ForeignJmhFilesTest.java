@@ -146,7 +146,10 @@ class ForeignJmhFilesTest {
             assertThat(execute(arguments)).isZero();
             assertThat(out.toString().replaceAll("[\r\n]", "").chars()).noneMatch(Character::isISOControl);
             if (!format.equals("csv")) {
-                assertThat(out.toString()).contains("q=select 1\\nfrom t").contains("q=\\x1b[31mred\\x00");
+                final String shown = format.equals("markdown")
+                        ? out.toString().replaceAll("\\\\(\\p{Punct})", "$1")
+                        : out.toString();
+                assertThat(shown).contains("q=select 1\\nfrom t").contains("q=\\x1b[31mred\\x00");
             }
         }
     }

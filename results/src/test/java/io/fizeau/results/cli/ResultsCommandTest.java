@@ -3,6 +3,7 @@ package io.fizeau.results.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
+import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RunFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -88,10 +89,11 @@ class ResultsCommandTest {
     @Test
     void shouldRejectARunWithAnotherSchema() {
         final RunFolderBuilder builder = new RunFolderBuilder(temp).transport("tcp-nio", "spinning");
-        builder.closed(0, "tcp-nio", 8000).manifest().put("schema", "fizeau.manifest/1");
+        builder.closed(0, "tcp-nio", 8000).manifest().put("schema", "fizeau.manifest/99");
         assertBadInput(
                 "fizeau: " + temp.resolve("manifest.json")
-                        + ": has schema \"fizeau.manifest/1\"; this version reads \"fizeau.manifest/3\"",
+                        + ": has schema \"fizeau.manifest/99\", but this version reads only the released ones up to \""
+                        + Manifest.SCHEMA + "\": use a newer Fizeau",
                 "show",
                 builder.write().toString());
     }

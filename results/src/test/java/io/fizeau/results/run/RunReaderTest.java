@@ -107,9 +107,10 @@ class RunReaderTest {
         final Path manifest = temp.resolve("manifest.json");
         assertManifestRejected(
                 manifest,
-                "{\"schema\": \"fizeau.manifest/4\"}",
-                "has schema \"fizeau.manifest/4\"; this version reads \"fizeau.manifest/3\"");
-        assertManifestRejected(manifest, "{}", "names no schema; this version reads \"fizeau.manifest/3\"");
+                "{\"schema\": \"fizeau.manifest/99\"}",
+                "has schema \"fizeau.manifest/99\", but this version reads only the released ones up to \""
+                        + Manifest.SCHEMA + "\": use a newer Fizeau");
+        assertManifestRejected(manifest, "{}", "names no schema; this version reads \"" + Manifest.SCHEMA + '"');
         assertManifestRejected(manifest, "{\"schema\": \"fiz", "is truncated: the JSON ends unexpectedly in line 1");
         assertManifestRejected(
                 manifest,

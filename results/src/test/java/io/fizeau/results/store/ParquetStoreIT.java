@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
-import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.TimelineBin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -153,7 +152,7 @@ class ParquetStoreIT {
         runFolders.add(Files.createDirectory(runs.resolve("empty")));
         new RunFolderBuilder(runs.resolve("newer")).manifest();
         final RunFolderBuilder newer = new RunFolderBuilder(runs.resolve("newer")).transport("tcp-nio", "spinning");
-        newer.closed(0, "tcp-nio", 8_000).manifest().put("schema", "fizeau.manifest/4");
+        newer.closed(0, "tcp-nio", 8_000).manifest().put("schema", "fizeau.manifest/99");
         runFolders.add(newer.write());
 
         final ExportReport report = export(runFolders.toArray(Path[]::new));
@@ -162,7 +161,7 @@ class ParquetStoreIT {
         assertThat(report.problems())
                 .satisfiesExactly(
                         line -> assertThat(line).startsWith(broken + ": is truncated"),
-                        line -> assertThat(line).contains("newer", "has schema \"fizeau.manifest/4\""));
+                        line -> assertThat(line).contains("newer", "has schema \"fizeau.manifest/99\""));
         assertThat(report.notices())
                 .singleElement()
                 .asString()
@@ -193,11 +192,9 @@ class ParquetStoreIT {
         touch(other);
         export(run);
 
-        assertThat(export(other).problems())
-                .containsExactly(other + ": skipped, because the store contains another run with the same name: " + run
-                        + "; name this one with NAME=RUN");
-        ParquetStore.update(List.of(new RunArgument("other", other)), store, false, SILENT);
-        assertThat(runNames()).containsExactlyInAnyOrder(String.valueOf(run.getFileName()), "other");
+        assertThat(export(other).notices()).singleElement().asString().contains("because another run has its name");
+        assertThat(export(other).unchangedCount()).isEqualTo(1);
+        assertThat(runNames()).containsExactlyInAnyOrder(String.valueOf(run.getFileName()), run.getFileName() + " 2");
     }
 
     @Test
@@ -265,8 +262,6 @@ class ParquetStoreIT {
         final Path catalog = store.resolve("store.json");
         final String text = Files.readString(catalog);
 
-        Files.writeString(catalog, text.replace(StoreCatalog.SCHEMA, "fizeau.store/1"));
-        assertRejected("has schema \"fizeau.store/1\"; this version reads \"" + StoreCatalog.SCHEMA + "\"", run);
         Files.writeString(catalog, text.substring(0, text.length() / 2));
         assertRejected("is not JSON, or is truncated", run);
         Files.delete(catalog);
@@ -284,15 +279,14 @@ class ParquetStoreIT {
         final Path run = StoreFixture.run(runs, "run", 1, 8_000);
         export(run);
         final Path catalog = store.resolve("store.json");
-        final String foreign = Files.readString(catalog).replace(StoreCatalog.SCHEMA, "fizeau.store/4");
+        final String foreign = Files.readString(catalog).replace(StoreTable.SCHEMA, "fizeau.store/99");
         Files.writeString(catalog, foreign);
 
-        assertRejected("Another version of Fizeau wrote this store", run);
+        assertRejected("use a newer Fizeau", run);
         assertThatThrownBy(
                         () -> StoreQuery.execute(store, "SELECT * FROM runs", 60, collectingHandler(new ArrayList<>())))
                 .isInstanceOf(ResultsException.class)
-                .hasMessageContaining("Another version of Fizeau wrote this store")
-                .hasMessageEndingWith("remove " + store + " and export again");
+                .hasMessageEndingWith("use a newer Fizeau");
         assertThat(catalog).hasContent(foreign);
         assertStoreContains(run);
     }

@@ -1,0 +1,201 @@
+package io.fizeau.results.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.results.run.Intervention;
+import io.fizeau.results.run.RunReader;
+import io.fizeau.results.store.StoreTable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Opens runs and stores that earlier releases wrote. The runs are parts of their reference runs. Each release's own {@code export} wrote its store. The expected values
+ * are from the JMH files, and from that release's {@code query}.
+ */
+class EarlierReleasesTest {
+    private static final Path STORED = Path.of("src/test/resources/stored");
+    private static final String FIRST_P50 = "select value from forks where run = '%s' and benchmark like 'Round%%'"
+            + " and metric = 'p50' and transport = 'tcp-nio' order by fork limit 1";
+
+    @TempDir
+    Path temp;
+
+    @ParameterizedTest
+    @CsvSource({"1, 11903", "2, 21855", "3, 17519"})
+    void shouldOpenARun(int version, String firstP50) {
+        String run = STORED.resolve("manifest-" + version + ".zip").toString();
+        String other = STORED.resolve("manifest-" + (version % 3 + 1) + ".zip").toString();
+
+        assertThat(execute(0, "show", run, "--full"))
+                .contains("tcp-nio", "aeron-udp", "p99")
+                .doesNotContain("INVALID");
+        assertThat(execute(0, "compare", run, other, "--force")).contains("tcp-nio");
+        execute(0, "export", "--out", store(), "quick=" + run);
+        assertThat(query(FIRST_P50.formatted("quick"))).containsExactly(firstP50);
+        assertThat(query("select distinct suite || ' ' || valid from rows order by 1"))
+                .containsExactly("roundtrip true", "throughput true");
+        assertThat(query("select preset from runs")).containsExactly("quick");
+    }
+
+    @Test
+    void shouldKeepTheChartOfATimeline() {
+        execute(
+                0,
+                "export",
+                "--out",
+                store(),
+                STORED.resolve("manifest-3-failover.zip").toString());
+
+        assertThat(query("select name from charts")).contains("availability");
+    }
+
+    @Test
+    void shouldReadTrialsAsInterventions() throws IOException {
+        Path run = unpack("manifest-3.zip", temp).resolve("quick");
+        Files.writeString(
+                run.resolve("why.json"),
+                "{\"schema\": \"fizeau.trials/1\", \"trials\": [{\"remedy\": \"mtu=8k\", \"outcome\": \"GAIN\"}]}");
+
+        assertThat(RunReader.read(run).interventions())
+                .extracting(Intervention::remedy)
+                .containsExactly("mtu=8k");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 11903, 314, 437, 5",
+        "5, 21794.360652394604, 344, 276, 4",
+        "8, 15119, 216, 92, 4",
+        "9, 17519, 636, 0, 4",
+        "10, 17519, 644, 0, 4"
+    })
+    void shouldQueryAndUpgradeAStore(int version, String firstP50, int forkValues, int forkPercentiles, String rows)
+            throws IOException {
+        unpack("store-" + version + ".zip", Path.of(store()));
+        String catalog = Files.readString(Path.of(store(), "store.json"));
+
+        assertThat(query(FIRST_P50.formatted("quick"))).containsExactly(firstP50);
+        assertThat(query("select count(*) from forks where metric not like 'stallCorrected:%'"))
+                .containsExactly("" + (forkValues + forkPercentiles));
+        assertThat(query("select count(*) from rows")).containsExactly(rows);
+        assertThat(
+                        query(
+                                "select distinct better from metrics where metric = 'throughput' and benchmark like 'Through%'"))
+                .containsExactly("higher");
+        assertThat(query("select distinct wait_strategy from rows where transport = 'aeron-udp'"))
+                .containsExactly("spin");
+        assertThat(query("select count(*) from forks where metric like '%:retransmits'"))
+                .containsExactly("0");
+        assertThat(query("select side from runs where run = 'quick'")).containsExactly("quick");
+        assertThat(Path.of(store(), "store.json")).hasContent(catalog);
+        List<List<String>> before = records();
+
+        execute(0, "export", "--out", store(), "new=" + STORED.resolve("manifest-3-failover.zip"));
+
+        assertThat(Path.of(store(), "store.json")).content().contains(StoreTable.SCHEMA);
+        assertThat(records()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldKeepAnEstimateUnderANameOfItsOwn() throws IOException {
+        unpack("store-1.zip", Path.of(store()));
+
+        assertThat(query(FIRST_P50.formatted("quick").replace("'p50'", "'stallCorrected:p50'")))
+                .containsExactly("11895");
+    }
+
+    @Test
+    void shouldKeepTheBracketsOfTheFirstStore() throws IOException {
+        unpack("store-1.zip", Path.of(store()));
+
+        assertThat(query("select sustained_per_s, state from brackets where transport = 'tcp-nio'"))
+                .containsExactly("76110,INCONSISTENT");
+        assertThat(query("select distinct params['sends'] from rows where benchmark like 'Through%'"))
+                .doesNotContain("gathered");
+    }
+
+    @Test
+    void shouldReplaceAMigratedRunByItsFolder() throws IOException {
+        unpack("store-1.zip", Path.of(store()));
+
+        execute(0, "export", "--out", store(), "quick=" + STORED.resolve("manifest-1.zip"));
+
+        assertThat(query("select run from runs order by 1")).containsExactly("quick", "sweep");
+        assertThat(query("select distinct run from histograms")).containsExactly("quick");
+    }
+
+    @Test
+    void shouldLeaveAStoreUnchangedIfItsUpgradeFails() throws IOException {
+        unpack("store-9.zip", Path.of(store()));
+        try (Stream<Path> files = Files.walk(Path.of(store(), "brackets"))) {
+            Path file = files.filter(Files::isRegularFile).findFirst().orElseThrow();
+            Path aside = Files.move(file, temp.resolve("aside"));
+            execute(
+                    2,
+                    "export",
+                    "--out",
+                    store(),
+                    STORED.resolve("manifest-3-failover.zip").toString());
+            Files.move(aside, file);
+        }
+
+        assertThat(query(FIRST_P50.formatted("quick"))).containsExactly("17519");
+    }
+
+    @Test
+    void shouldRefuseANewerStore() throws IOException {
+        Files.writeString(
+                Files.createDirectory(Path.of(store())).resolve("store.json"), "{\"schema\": \"fizeau.store/99\"}");
+
+        assertThat(execute(2, "query", "--store", store(), "from runs")).contains("use a newer Fizeau");
+    }
+
+    private List<List<String>> records() {
+        return Stream.of(StoreTable.values())
+                .map(table -> query("from " + table.label() + " where run <> 'new' order by all"))
+                .toList();
+    }
+
+    private static Path unpack(String name, Path directory) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(STORED.resolve(name));
+                Stream<Path> entries = Files.walk(zip.getPath(""))) {
+            for (Path entry : entries.filter(Files::isRegularFile).toList()) {
+                Path file = directory.resolve(entry.toString());
+                Files.createDirectories(file.getParent());
+                Files.copy(entry, file);
+            }
+        }
+        return directory;
+    }
+
+    private String store() {
+        return temp.resolve("store").toString();
+    }
+
+    private List<String> query(String sql) {
+        return execute(0, "query", "--store", store(), "--format", "csv", sql)
+                .lines()
+                .skip(1)
+                .toList();
+    }
+
+    private static String execute(int status, String... arguments) {
+        StringWriter out = new StringWriter();
+        PrintWriter writer = new PrintWriter(out);
+        assertThat(ResultsCommand.commandLine().setOut(writer).setErr(writer).execute(arguments))
+                .as("%s", out)
+                .isEqualTo(status);
+        return out.toString();
+    }
+}
