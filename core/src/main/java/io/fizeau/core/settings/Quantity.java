@@ -17,7 +17,7 @@ public enum Quantity {
     NUMBER(Map.of("", 1L), Map.of()),
     /** A percentage. Its base unit is 1%. */
     PERCENTAGE(Map.of("%", 1L), Map.of()),
-    /** A duration. Its base unit is 1 ns. */
+    /** A duration. Its base unit is 1 ns. A micro sign may replace the {@code u}. */
     DURATION(
             Map.of("ns", 1L, "us", 1_000L, "ms", 1_000_000L, "s", 1_000_000_000L),
             Map.of("m", 60_000_000_000L, "h", 3_600_000_000_000L)),
@@ -25,7 +25,7 @@ public enum Quantity {
     BYTE_SIZE(
             Map.of("", 1L, "k", 1L << 10, "m", 1L << 20),
             Map.of("b", 1L, "kib", 1L << 10, "mib", 1L << 20, "g", 1L << 30, "gib", 1L << 30)),
-    /** A bit rate. Its base unit is 1 bit/s. */
+    /** A bit rate. Its base unit is 1 bit/s, and its units are case-insensitive. */
     BIT_RATE(Map.of("bit", 1L, "kbit", 1_000L, "mbit", 1_000_000L, "gbit", 1_000_000_000L), Map.of());
 
     private static final Pattern SYNTAX = Pattern.compile("(-?\\d{1,15}(?:\\.\\d{1,30})?)([a-zA-Z%]*)");
@@ -40,11 +40,12 @@ public enum Quantity {
 
     /** Returns the exact value in base units, which may be negative, or empty if the text is malformed. */
     public Optional<BigDecimal> parse(final String text) {
-        final Matcher matcher = SYNTAX.matcher(text);
+        final Matcher matcher = SYNTAX.matcher(text.replaceFirst("[\u00b5\u03bc]", "u"));
         if (!matcher.matches()) {
             return Optional.empty();
         }
-        final String unit = this == BYTE_SIZE ? matcher.group(2).toLowerCase(Locale.ROOT) : matcher.group(2);
+        final String unit =
+                this == BYTE_SIZE || this == BIT_RATE ? matcher.group(2).toLowerCase(Locale.ROOT) : matcher.group(2);
         final Long factor = canonicalUnits.containsKey(unit) ? canonicalUnits.get(unit) : inputOnlyUnits.get(unit);
         return factor == null
                 ? Optional.empty()

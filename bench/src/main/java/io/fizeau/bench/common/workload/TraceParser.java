@@ -1,5 +1,8 @@
 package io.fizeau.bench.common.workload;
 
+import com.univocity.parsers.common.TextParsingException;
+import com.univocity.parsers.csv.CsvParser;
+import com.univocity.parsers.csv.CsvParserSettings;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.results.document.ControlCharacters;
@@ -7,36 +10,38 @@ import io.fizeau.results.suite.SizeClass;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.agrona.collections.IntArrayList;
 
 /**
  * Validates a CSV trace and converts it to the records that {@link ReplayTrace} maps. It streams, so its memory does not
- * depend on the length of the trace. A row is {@code time,request,response}: seconds from any origin, and two lengths in
- * bytes. A header line, blank lines and lines that start with {@code #} are skipped.
+ * depend on the length of the trace. A row has a time from any origin, and two lengths in bytes; see {@link TraceColumns}.
+ * Blank rows and comments, which start with {@code #}, are skipped.
  */
 public final class TraceParser {
-    private static final int MAX_LINE_BYTES = 1_024;
-    private static final int READ_BUFFER_BYTES = 64 << 10;
+    private static final int MAX_FIELD_CHARS = 4_096;
+    private static final int MAX_FIELDS = 256;
     private static final int MAX_QUOTED_CHARS = 40;
-    private static final int NS_DIGITS = 9;
 
-    /** The largest time whose differences still fit a long in nanoseconds. It includes Unix times until 2096. */
-    private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(4_000_000_000L);
+    /** The largest time whose differences still fit a long. It includes Unix times until 2096. */
+    private static final BigDecimal MAX_TIME_NS = BigDecimal.valueOf(4_000_000_000_000_000_000L);
 
     private static final int MAX_TIME_DECIMALS = 40;
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-    private static final Pattern HEADER = Pattern.compile("\"?\\p{L}[^,]*(, *\"?\\p{L}[^,]*){2}");
+    private static final Pattern HEADING = Pattern.compile("|[^\\d]*\\p{L}.*", Pattern.DOTALL);
 
-    /** A header that names another time unit, or the response before the request. */
-    private static final Pattern CONTRADICTING_HEADER =
-            Pattern.compile("(?i)^[^,]*((?<!\\p{L})[mun]s(?!\\p{L})|milli|micro|nano)|^[^,]*,[^,]*(resp|reply)");
+    /** What a spreadsheet saves for a cell without a value, such as {@code #N/A} or {@code #DIV/0!}. */
+    private static final Pattern ERROR_CELL = Pattern.compile("#[\\p{Lu}/0#]+[!?]?");
+
+    /** Excludes {@code 4.000}, whose point may separate thousands. */
+    private static final Pattern ZERO_FRACTION = Pattern.compile("[.](0{1,2}|0{4,})$");
 
     private final Path path;
     private final long spreadNs;
@@ -50,7 +55,9 @@ public final class TraceParser {
 
     // Written by the parsing thread.
     private long lineNumber = 1;
+    private TraceColumns columns = TraceColumns.DEFAULT;
     private boolean hasHeader;
+    private boolean hasDecimalComma;
     private long rowCount;
     private long firstTimeNs;
     private long latestOffsetNs;
@@ -84,23 +91,34 @@ public final class TraceParser {
     }
 
     private TraceFile parse(final InputStream input) throws IOException {
-        final byte[] chunk = new byte[READ_BUFFER_BYTES];
-        final byte[] line = new byte[MAX_LINE_BYTES];
-        int lineBytes = 0;
-        for (int count = input.read(chunk); count >= 0; count = input.read(chunk)) {
-            for (int i = 0; i < count; i++) {
-                if (chunk[i] == '\n') {
-                    onLine(new String(line, 0, lineBytes, StandardCharsets.UTF_8));
-                    lineNumber++;
-                    lineBytes = 0;
-                } else if (lineBytes == MAX_LINE_BYTES) {
-                    throw error("the line exceeds " + MAX_LINE_BYTES + " bytes; expected time,request,response");
-                } else {
-                    line[lineBytes++] = chunk[i];
-                }
+        final CsvParserSettings settings = new CsvParserSettings();
+        settings.setDelimiterDetectionEnabled(true, ';', '\t', ',');
+        settings.setLineSeparatorDetectionEnabled(true);
+        settings.setReadInputOnSeparateThread(false);
+        settings.setCommentProcessingEnabled(false);
+        settings.setSkipEmptyLines(false);
+        settings.setNullValue("");
+        settings.setEmptyValue("");
+        settings.trimQuotedValues(true);
+        settings.setMaxCharsPerColumn(MAX_FIELD_CHARS);
+        settings.setMaxColumns(MAX_FIELDS);
+        final CsvParser parser = new CsvParser(settings);
+        try {
+            parser.beginParsing(input);
+            for (String[] fields = parser.parseNext(); fields != null; fields = parser.parseNext()) {
+                hasDecimalComma = lineNumber > 1
+                        ? hasDecimalComma
+                        : parser.getDetectedFormat().isDelimiter(';');
+                onFields(fields);
+                lineNumber = parser.getContext().currentLine() + 1;
             }
+        } catch (final TextParsingException e) {
+            if (e.getCause() instanceof UncheckedIOException || e.getCause() instanceof IOException) {
+                throw new IOException(e.getCause());
+            }
+            throw error("the row exceeds " + MAX_FIELDS + " fields, or a field " + MAX_FIELD_CHARS
+                    + " characters: check its quotes, and that the file is CSV");
         }
-        onLine(new String(line, 0, lineBytes, StandardCharsets.UTF_8));
         writePendingRows(spreadNs);
         if (latestOffsetNs == 0) {
             throw TransportException.badRequest(path + ": a trace needs at least two rows with different times");
@@ -108,23 +126,42 @@ public final class TraceParser {
         return new TraceFile(path, spreadNs, ContentId.of(digest), statistics, largestMessageLine, paddedRowCount);
     }
 
-    private void onLine(final String text) throws IOException {
-        final String line = (lineNumber == 1 ? text.replace(BYTE_ORDER_MARK, "") : text).strip();
-        if (line.isEmpty() || line.startsWith("#")) {
+    private void onFields(final String[] fields) throws IOException {
+        int count = fields.length;
+        while (count > 0 && fields[count - 1].isBlank()) {
+            count--;
+        }
+        if (count == 0
+                || (fields[0].startsWith("#")
+                        && !(count > 1 && ERROR_CELL.matcher(fields[0]).matches()))) {
             return;
         }
-        if (rowCount == 0 && !hasHeader && HEADER.matcher(line).matches()) {
-            if (CONTRADICTING_HEADER.matcher(line).find()) {
-                throw error("the columns must be time in seconds, request size and response size, in this order");
-            }
-            hasHeader = true;
-            return;
+        if (rowCount == 0 && !hasHeader && Stream.of(fields).allMatch(HEADING.asMatchPredicate())) {
+            onHeader(List.of(fields).subList(0, count));
+        } else if (count > columns.count()
+                || count <= Math.max(columns.time(), Math.max(columns.request(), columns.response()))) {
+            throw error("expected the " + columns.count() + " fields "
+                    + (hasHeader ? "of the header" : "time,request,response") + ", but found " + count);
+        } else {
+            onRow(
+                    parseTimeNs(fields[columns.time()]),
+                    parseSize("request", fields[columns.request()]),
+                    parseSize("response", fields[columns.response()]));
         }
-        final String[] fields = line.split(",", -1);
-        if (fields.length != 3) {
-            throw error("expected the 3 fields time,request,response, but found " + fields.length);
+    }
+
+    private void onHeader(final List<String> header) {
+        if (header.stream().filter(heading -> !heading.isEmpty()).count() < TraceColumns.DEFAULT.count()) {
+            throw error(quote(String.join(",", header))
+                    + " is not a header with three columns: if it is a title, remove it or start it with #");
         }
-        onRow(parseTimeNs(fields[0].strip()), parseSize("request", fields[1]), parseSize("response", fields[2]));
+        columns = TraceColumns.of(header, this::error);
+        hasHeader = true;
+    }
+
+    /** Returns a number as Java writes it. Spreadsheets separate fields by semicolons where numbers have a decimal comma. */
+    private String number(final String field) {
+        return (hasDecimalComma ? field.replace(',', '.') : field).strip();
     }
 
     private void onRow(final long timeNs, final int recordedRequestBytes, final int recordedResponseBytes)
@@ -172,23 +209,28 @@ public final class TraceParser {
     }
 
     private long parseTimeNs(final String field) {
-        final BigDecimal seconds;
+        final BigDecimal time;
         try {
-            seconds = new BigDecimal(field);
+            time = new BigDecimal(number(field));
         } catch (final NumberFormatException e) {
-            throw error("the time " + quote(field) + " is not a number of seconds");
+            throw error("the time " + quote(field) + " is not a number");
         }
-        if (seconds.abs().compareTo(MAX_SECONDS) > 0 || Math.abs(seconds.scale()) > MAX_TIME_DECIMALS) {
+        if (Math.abs(time.scale()) > MAX_TIME_DECIMALS
+                || time.movePointRight(columns.timeDigits()).abs().compareTo(MAX_TIME_NS) > 0) {
             throw error("the time " + quote(field)
-                    + " is out of range; times are in seconds, so divide milliseconds by 1000");
+                    + " is out of range; times are in seconds, unless the header names a unit, as in time_ms");
         }
-        return seconds.movePointRight(NS_DIGITS).longValue();
+        return time.movePointRight(columns.timeDigits()).longValue();
     }
 
     private int parseSize(final String name, final String field) {
         final long bytes;
         try {
-            bytes = Long.parseLong(field.strip());
+            final String number = number(field);
+            bytes = Long.parseLong(
+                    number.indexOf('.') < 0
+                            ? number
+                            : ZERO_FRACTION.matcher(number).replaceFirst(""));
         } catch (final NumberFormatException e) {
             throw error("the " + name + " size " + quote(field) + " is not a whole number of bytes");
         }
@@ -198,7 +240,7 @@ public final class TraceParser {
         return (int) bytes;
     }
 
-    private static String quote(final String field) {
+    static String quote(final String field) {
         return '\'' + ControlCharacters.escape(field.substring(0, Math.min(field.length(), MAX_QUOTED_CHARS))) + '\'';
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.coordinator.experiment.DigitGroups;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKey;
@@ -49,7 +50,7 @@ final class KeyOptions {
             case SINGLE -> option.type(String.class);
             case REPEATED -> option.type(List.class).auxiliaryTypes(String.class);
             case COMMA_SEPARATED ->
-                option.type(List.class).auxiliaryTypes(String.class).splitRegex(",");
+                option.type(List.class).auxiliaryTypes(String.class).splitRegex(", *");
         };
         return typed.build();
     }
@@ -85,6 +86,9 @@ final class KeyOptions {
         final OptionSpec option = command.optionsMap().get(key.option());
         if (option == null || option.originalStringValues().isEmpty()) {
             return List.of();
+        }
+        if (key.arity() == ValueArity.COMMA_SEPARATED) {
+            option.originalStringValues().forEach(list -> DigitGroups.requireNone(key.option(), list));
         }
         final Object value = option.getValue();
         return value instanceof List<?> list

@@ -54,7 +54,6 @@ public record SuiteSettings(
     public SuiteSettings {
         transports = List.copyOf(transports);
         sizes = List.copyOf(sizes);
-        rates = List.copyOf(rates);
         impairments = impairments.stream()
                 .map(text -> ExperimentException.attributeTo(
                         key(suite, "impair"), () -> Impairment.parse(text).text()))
@@ -65,6 +64,9 @@ public record SuiteSettings(
         sizes.forEach(size -> ExperimentException.attributeTo(key(suite, "sizes"), () -> SizeDistribution.parse(size)));
         rates.forEach(rate -> ExperimentException.attributeTo(
                 key(suite, "rates"), () -> Arrivals.parse("constant", Arrivals.parseRate(rate), 0)));
+        final Map<Double, String> spellings = new LinkedHashMap<>();
+        rates.forEach(rate -> spellings.putIfAbsent(Arrivals.parseRate(rate), rate));
+        rates = List.copyOf(spellings.values());
     }
 
     /** Creates settings that are the same for all link emulators. */

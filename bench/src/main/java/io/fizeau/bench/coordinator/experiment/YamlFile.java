@@ -4,9 +4,9 @@ import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.CommandErrors;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.io.Reader;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +33,8 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.reader.ReaderException;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * The syntax tree of an experiment file or a preset, with anchors and merge keys resolved. Every error is a {@link
@@ -56,15 +58,12 @@ public final class YamlFile {
 
     /** Parses a file, without interpreting its keys. */
     public static YamlFile of(final Path path) {
-        return new YamlFile(path, () -> Files.newBufferedReader(path));
+        return new YamlFile(path, () -> Files.newInputStream(path));
     }
 
     /** Parses a resource of this package, without interpreting its keys. */
     static YamlFile ofResource(final Class<?> owner, final String name) {
-        return new YamlFile(
-                Path.of(name),
-                () -> new InputStreamReader(
-                        Objects.requireNonNull(owner.getResourceAsStream(name), name), StandardCharsets.UTF_8));
+        return new YamlFile(Path.of(name), () -> Objects.requireNonNull(owner.getResourceAsStream(name), name));
     }
 
     Node root() {
@@ -72,7 +71,7 @@ public final class YamlFile {
     }
 
     private static Node compose(final Path path, final Source source) {
-        try (Reader reader = source.open()) {
+        try (Reader reader = new UnicodeReader(source.open())) {
             final Node root = new Yaml(new SafeConstructor(new LoaderOptions())).compose(reader);
             if (root == null) {
                 throw TransportException.badRequest(path + " is empty: see docs/how-to/experiments.md for examples");
@@ -87,9 +86,11 @@ public final class YamlFile {
             final String reason;
             if (Files.isDirectory(path) || path.toString().endsWith(".zip")) {
                 reason = "is a run: to repeat it, name the experiment.yaml inside it";
+            } else if (e.getCause() instanceof CharacterCodingException || e instanceof ReaderException) {
+                reason = "is not text in UTF-8, or in UTF-16 with a byte-order mark: save it as UTF-8";
             } else {
                 reason = Files.exists(path)
-                        ? "cannot be read as UTF-8 text: " + e.getMessage()
+                        ? "cannot be read: " + e.getMessage()
                         : "does not exist; JMH's options follow '--'";
             }
             throw TransportException.badRequest("the experiment file " + path + ' ' + reason, e);
@@ -134,7 +135,7 @@ public final class YamlFile {
     }
 
     /**
-     * Resolves the merge keys of a mapping: its own keys win, then those of the earlier merged mapping. SnakeYAML 2.5's
+     * Resolves the merge keys of a mapping: its own keys win, then those of the earlier merged mapping. SnakeYAML's
      * {@code mergeOnCompose} does not terminate for a mapping that merges itself.
      */
     private Map<String, NodeTuple> flatten(final Node node, final String expectedPair) {
@@ -196,6 +197,18 @@ public final class YamlFile {
         return validated(entries, key, () -> type.parser().apply(displayName, texts));
     }
 
+    /** Returns the elements of a list, with a bare comma only between those that have one in the file. */
+    private String asTyped(final String key, final Node list) {
+        final StringBuilder text = new StringBuilder();
+        int previousEnd = 0;
+        for (final Node element : elements(list)) {
+            text.append(element.getStartMark().getIndex() == previousEnd + 1 ? "," : " ")
+                    .append(text(key, element));
+            previousEnd = element.getEndMark().getIndex();
+        }
+        return text.toString();
+    }
+
     /** Returns the words of the entry {@code jmh}, or an empty list. A plain value is split as in a shell. */
     List<String> jmhWords(final Map<String, Node> entries) {
         final List<String> texts = value(entries, ExperimentYaml.JMH, ValueType.TEXTS);
@@ -217,6 +230,10 @@ public final class YamlFile {
     List<String> texts(final String key, final Node node, final ValueType<?> type) {
         final boolean isSplit = type.arity() == ValueArity.COMMA_SEPARATED;
         final boolean isList = isSplit || type.arity() == ValueArity.REPEATED;
+        if (isSplit) {
+            final String list = asTyped(key, node);
+            validated(Map.of(key, node), key, () -> DigitGroups.requireNone(key, list));
+        }
         final List<String> texts = new ArrayList<>();
         for (final Node element : isList ? elements(node) : List.of(node)) {
             final String text = text(key, element);
@@ -267,6 +284,6 @@ public final class YamlFile {
     }
 
     private interface Source {
-        Reader open() throws IOException;
+        InputStream open() throws IOException;
     }
 }

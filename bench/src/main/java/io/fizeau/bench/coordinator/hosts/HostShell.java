@@ -251,8 +251,9 @@ final class HostShell implements AutoCloseable {
         final List<String> command = new ArrayList<>(Arrays.asList(sshCommand.split(" +")));
         command.addAll(List.of(
                 "-o", "ControlPath=" + controlSocket, "-o", "StreamLocalBindUnlink=yes", "-o", "ConnectTimeout=10"));
-        // Overrides ssh_config: no agent, X11 or credential forwarding, no terminal, no other command.
-        command.addAll(List.of("-a", "-x", "-k", "-T", "-o", "RemoteCommand=none"));
+        // Overrides ssh_config: no agent, X11 or credential forwarding, no terminal, no other command, no lasting
+        // login.
+        command.addAll(List.of("-a", "-x", "-k", "-T", "-o", "RemoteCommand=none", "-o", "ControlPersist=no"));
         command.addAll(Arrays.asList(options));
         return command;
     }

@@ -176,13 +176,23 @@ public final class MultiHostRun {
         final String remoteDirectory = client.home() + '/' + subdirectory;
         // The coordinator prints this directory as an absolute path, or relative to its working directory.
         final Pattern remotePath = Pattern.compile(Pattern.quote(remoteDirectory) + "|\\S*" + subdirectory);
-        final String localPath = Matcher.quoteReplacement(outputDirectory.toString());
         arguments.addAll(1, List.of(HEARTBEAT_OPTION, "--out", remoteDirectory));
         final int status = client.host()
                 .run(
                         client.launcherScript(arguments),
-                        line -> console.println(remotePath.matcher(line).replaceAll(localPath)));
+                        line -> console.println(withLocalPath(line, remotePath, outputDirectory)));
         return fetchResults(client, remoteDirectory, experiment, outputDirectory, status, console);
+    }
+
+    /** Replaces the remote directory in a line. In a command, the shell must take the local one as one word. */
+    static String withLocalPath(final String line, final Pattern remotePath, final Path directory) {
+        final int commandIndex = line.indexOf(ShellCommand.launcher() + ' ');
+        return remotePath
+                .matcher(line)
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        commandIndex >= 0 && commandIndex < match.start()
+                                ? ShellCommand.quoted(directory.toString())
+                                : directory.toString()));
     }
 
     /** Returns the exit status of the run. Deletes the remote results only after they are stored locally. */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 final class Slurm {
     private static final Pattern MAX_ARRAY_SIZE = Pattern.compile("MaxArraySize\\s*=\\s*(\\d+)");
     private static final Pattern ADDRESS = Pattern.compile("NodeAddr=(\\S+)");
+    private static final Pattern JOB_ID = Pattern.compile("^(\\d+)(;\\S+)?$", Pattern.MULTILINE);
     private static final int DEFAULT_MAX_ARRAY_SIZE = 1001;
 
     private Slurm() {}
@@ -36,16 +37,23 @@ final class Slurm {
         final List<String> jobIds = new ArrayList<>();
         for (int firstPart = 0; firstPart < partCount; firstPart += partsPerArray) {
             final int lastTaskIndex = Math.min(partsPerArray, partCount - firstPart) - 1;
-            jobIds.add(SystemCommand.runChecked(List.of(
-                            "sbatch",
-                            "--parsable",
-                            "--array=0-" + lastTaskIndex,
-                            script.toString(),
-                            Integer.toString(firstPart)))
-                    .strip()
-                    .split(";", 2)[0]);
+            jobIds.add(jobId(SystemCommand.runChecked(List.of(
+                    "sbatch",
+                    "--parsable",
+                    "--array=0-" + lastTaskIndex,
+                    script.toString(),
+                    Integer.toString(firstPart)))));
         }
         return jobIds;
+    }
+
+    /** Returns the ID in the output of {@code sbatch --parsable}, which may also have warnings. */
+    static String jobId(final String output) {
+        final Matcher id = JOB_ID.matcher(output);
+        if (!id.find()) {
+            throw TransportException.badRequest("sbatch printed no job ID: " + output.strip());
+        }
+        return id.group(1);
     }
 
     /** Returns the {@code NodeAddr} of a node, or its name if it has none. */

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TraceParserTest {
     private static final long MS = 1_000_000;
@@ -23,6 +25,31 @@ class TraceParserTest {
         try (OutputStream records = Files.newOutputStream(directory.resolve("records"))) {
             return TraceParser.parse(Files.writeString(directory.resolve("t.csv"), text), 0, records);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "time\trequest\tresponse\n0\t180\t4096\n0.25\t212\t96\n",
+                "time;request;response\r\n0;180;4096\r\n0,25;212;96\r\n",
+                "0;180;4096\n0,25;212;96\n",
+                "\"time\",\"request\",\"response\"\n\"0\",\"180\",\"4096\"\n\"0.25\",\"212\",\"96\"\n",
+                ",time,request,response\n0,0.0,180,4096\n1,0.25,212.0,96.0\n",
+                "url,response_time,Response Bytes,timestamp,request_id,reqSize\n\"/a,b\",9,4096,5,7,180\n/c,9,96,5.25,8,212\n",
+                "time,request,response,\n0,180,4096,\n,,,\n0.25,212,96,\n,,,\n",
+                "time_usec,request,response\n0,180,4096\n250000,212,96\n",
+                "Time (\u00b5s),request,response\r0,180,4096\r250000,212,96\r",
+                "timeMs,in,out\n1767225600000,180,4096\n1767225600250,212,96\n",
+                "time,bytes_sent,request_length\n0,4096,180\n0.25,96,212\n",
+                "# a; b; c; \"d\n0, 180, 4096\n#x\n0.25, 212, 96"
+            })
+    void shouldReadTheCleanFilesTraceFromWhatOtherProgramsSave(String text) throws IOException {
+        String clean = parse("0,180,4096\n0.25,212,96\n").id();
+
+        assertThat(parse(text).id()).isEqualTo(clean);
+        Path utf16 = Files.writeString(directory.resolve("utf16.csv"), '\uFEFF' + text, StandardCharsets.UTF_16LE);
+        assertThat(TraceParser.parse(utf16, 0, OutputStream.nullOutputStream()).id())
+                .isEqualTo(clean);
     }
 
     @Test
@@ -67,8 +94,14 @@ class TraceParserTest {
                 "1767225600000,1,1 | t.csv:1: the time '1767225600000' is out of range",
                 "0,1,1;1e-999999999,1,1 | t.csv:2: the time",
                 "1,1,1;1,1,1 | at least two rows with different times",
-                "time,response,request;0,1,1;1,1,1 | t.csv:1: the columns must be",
-                "time_ms,request,response;0,1,1;1,1,1 | t.csv:1: the columns must be",
+                "time,request,response;0,1,1;#N/A,1,1;1,1,1 | t.csv:3: the time '#N/A' is not a number",
+                "time,request,response;0,1,1;1,1,024,1 | t.csv:3: expected the 3 fields of the header, but found 4",
+                "0,1,1;1,4.000,1 | t.csv:2: the request size '4.000'",
+                "My trace,,;time,request,response;0,1,1;1,1,1 | t.csv:1: 'My trace' is not a header",
+                "time,a,b,c;0,1,1,1;1,1,1,1 | t.csv:1: the header does not tell which column is the request",
+                "a,b,request;0,1,1;1,1,1 | t.csv:1: the header does not tell which column is the time",
+                "time,request,response_KiB;0,1,1;1,1,1 | t.csv:1: the column 'response_KiB' must be",
+                "msec,request,response;0,1,1;1,1,1 | t.csv:1: the column 'msec' must be",
                 "a,b,c | at least two rows"
             })
     void shouldNameTheLineOfAnError(String lines, String message) {
@@ -77,6 +110,6 @@ class TraceParserTest {
 
     @Test
     void shouldRejectAFileWithoutLines() {
-        assertThatThrownBy(() -> parse("0".repeat(5_000))).hasMessageContaining("t.csv:1: the line exceeds");
+        assertThatThrownBy(() -> parse("0".repeat(5_000))).hasMessageContaining("t.csv:1: the row exceeds");
     }
 }

@@ -40,7 +40,7 @@ class ValueSyntaxTest {
             String text = pick(random, ",,,,-,+,., ")
                     + (random.nextLong() >>> random.nextInt(1, 64))
                     + pick(random, ",,.,e3, ,.5,." + random.nextInt(1_000_000))
-                    + pick(random, ",%,%%,ns,us,ms,s,m,h,d,min,MS,bit,kbit,mbit,gbit,tbit,Mbit,k");
+                    + pick(random, ",%,%%,ns,us,\u00b5s,\u03bcs,ms,s,m,h,d,min,MS,bit,kbit,mbit,gbit,tbit,Mbit,k");
 
             assertAgreement(Quantity.PERCENTAGE, text, NumberParser.percent(text));
             assertAgreement(Quantity.DURATION, text, NumberParser.durationNs(text));

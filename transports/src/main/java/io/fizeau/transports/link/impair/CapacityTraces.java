@@ -3,6 +3,7 @@ package io.fizeau.transports.link.impair;
 import io.fizeau.core.error.TransportException;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ public final class CapacityTraces {
     private static final long MAX_FILE_BYTES = 64 << 20;
     private static final int MAX_TIME_MS = 86_400_000;
     private static final int MAX_QUOTED_LENGTH = 20;
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final int HASH_BYTES = 3;
     private static final Map<String, Trace> BY_STORED_NAME = new ConcurrentHashMap<>();
 
@@ -108,11 +110,14 @@ public final class CapacityTraces {
         try (BufferedReader in = open(file)) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 number++;
-                if (!line.isBlank()) {
-                    previousMs = parseLine(line.strip(), previousMs, file, number);
+                final String text = line.replace(BYTE_ORDER_MARK, "").strip();
+                if (!text.isEmpty()) {
+                    previousMs = parseLine(text, previousMs, file, number);
                     timesMs.add(previousMs);
                 }
             }
+        } catch (final CharacterCodingException e) {
+            throw TransportException.badRequest("the trace " + file + " is not UTF-8 text: save it as UTF-8", e);
         } catch (final IOException e) {
             throw TransportException.badRequest("the trace " + file + " cannot be read: " + e.getMessage(), e);
         }
@@ -132,7 +137,7 @@ public final class CapacityTraces {
                             ? "it exceeds " + (MAX_FILE_BYTES >> 20) + " MiB"
                             : "there is no such file");
         }
-        return Files.newBufferedReader(file, StandardCharsets.ISO_8859_1);
+        return Files.newBufferedReader(file);
     }
 
     private static int parseLine(final String line, final int previousMs, final Path file, final int number) {

@@ -1,6 +1,7 @@
 package io.fizeau.studies.consensus;
 
 import com.google.auto.service.AutoService;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
@@ -116,6 +117,7 @@ public final class ConsensusSuites implements SuiteProvider {
 
         @Override
         public void validate(final RowRequest row) {
+            TrialSettings.checkMessageBytes(row.params());
             ClusterParams.check(row.params(), row.registry());
             if (row.usesHosts() && needsLink(row.params())) {
                 throw TransportException.badRequest("fault=" + row.params().get("fault")

@@ -3,6 +3,7 @@ package io.fizeau.studies.scale;
 import com.google.auto.service.AutoService;
 import io.fizeau.bench.fork.fixture.ThreadLayout;
 import io.fizeau.bench.fork.fixture.TrialHost;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
@@ -121,6 +122,7 @@ public final class ScaleSuites implements SuiteProvider {
 
         @Override
         public void validate(final RowRequest row) {
+            TrialSettings.checkMessageBytes(row.params());
             if (!row.isRemote()) {
                 MultiConnectionParams.check(row.params());
             }

@@ -7,6 +7,7 @@ import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.ThreadLayout;
 import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.ArrivalPattern;
 import io.fizeau.bench.fork.recovery.LossPattern;
 import io.fizeau.bench.suite.RowRequest;
@@ -196,6 +197,7 @@ public final class FanOutSuite extends Suite {
 
     @Override
     public void validate(final RowRequest row) {
+        TrialSettings.checkMessageBytes(row.params());
         final FanOutParams params = FanOutParams.of(row.params());
         final ConfiguredTransport transport = row.registry()
                 .resolve(params.specFor(row.params().getOrDefault(SuiteDescriptor.TRANSPORT, ""), row.registry()));
