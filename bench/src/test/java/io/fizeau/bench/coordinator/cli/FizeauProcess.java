@@ -63,6 +63,7 @@ public final class FizeauProcess implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+                "--enable-native-access=ALL-UNNAMED",
                 // Another JMH may run on this machine.
                 "-Djmh.ignoreLock=true",
                 "-Dfizeau.home=" + home,

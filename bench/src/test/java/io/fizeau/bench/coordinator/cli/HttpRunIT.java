@@ -98,7 +98,7 @@ class HttpRunIT {
                                 .formatted(server.address()))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             assertThat(fizeau.out().replaceAll("\\s+", " "))
-                    .containsPattern("stream-50000: [^:]* first byte after")
+                    .containsPattern("stream: [^:]* first byte after")
                     .containsOnlyOnce("first byte");
         }
     }

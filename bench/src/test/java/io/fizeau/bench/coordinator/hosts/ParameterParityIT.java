@@ -68,7 +68,7 @@ class ParameterParityIT {
             Map.entry("electionTimeout", server("777ms", " 777000us ")),
             Map.entry("fsync", server("7ms", " 7000us ")),
             Map.entry("leader", server("2", " 2 ")),
-            Map.entry("idle", server("yield", " yield ")),
+            Map.entry("idle", server("backoff", " backoff ")),
             // Each request carries its service time.
             Map.entry("balancing.service", client("constant:7ms")),
             Map.entry("caching.service", client("constant:7ms")),
