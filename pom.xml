@@ -229,7 +229,7 @@
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>
-      <!-- Reads users' CSV files, and detects their separator and encoding. -->
+      <!-- Writes CSV, and reads users' CSV files, whose separator and encoding it detects. -->
       <dependency>
         <groupId>com.univocity</groupId>
         <artifactId>univocity-parsers</artifactId>

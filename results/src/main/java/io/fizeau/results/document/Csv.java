@@ -1,13 +1,15 @@
 package io.fizeau.results.document;
 
+import com.univocity.parsers.csv.CsvWriter;
+import com.univocity.parsers.csv.CsvWriterSettings;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * CSV formatting: RFC 4180 quoting, CRLF line endings, lossless plain decimal numbers, and empty fields for missing
- * values. Stateless.
+ * values. Thread-safe.
  */
 public final class Csv {
     private static final Pattern ILLEGAL_CHARACTERS = Pattern.compile("[\\p{Cc}&&[^\\r\\n\\t]]");
@@ -15,11 +17,15 @@ public final class Csv {
     /** What a spreadsheet would execute. Negative numbers and JVM options cannot call a function or a program. */
     private static final Pattern FORMULA = Pattern.compile("'*\\s*(=|[-+@].*[(|!])", Pattern.DOTALL);
 
+    private static final ThreadLocal<CsvWriter> WRITER = ThreadLocal.withInitial(Csv::writer);
+
     private Csv() {}
 
     /** Returns one CSV line, including the line terminator. */
     public static String line(final List<String> fields) {
-        return fields.stream().map(Csv::asText).map(Csv::field).collect(Collectors.joining(",", "", "\r\n"));
+        final String[] values = new String[fields.size()];
+        Arrays.setAll(values, i -> printable(asText(fields.get(i))));
+        return WRITER.get().writeRowToString(values) + "\r\n";
     }
 
     /** Puts an apostrophe before a formula, which marks it as text. */
@@ -31,29 +37,24 @@ public final class Csv {
                 : value;
     }
 
-    /**
-     * Quotes a field if necessary. RFC 4180 allows line breaks in a field; other control characters except tabs are
-     * escaped.
-     */
-    private static String field(final String value) {
-        if (isPlain(value)) {
-            return value;
-        }
-        final String text = ILLEGAL_CHARACTERS
+    /** RFC 4180 allows line breaks in a field; other control characters except tabs are escaped. */
+    private static String printable(final String value) {
+        return ILLEGAL_CHARACTERS
                 .matcher(value)
                 .replaceAll(match -> Matcher.quoteReplacement(ControlCharacters.escape(match.group())));
-        return text.chars().anyMatch(c -> "\",\r\n".indexOf(c) >= 0) ? '"' + text.replace("\"", "\"\"") + '"' : text;
     }
 
-    /** An export has millions of fields, and most need neither quotes nor escapes. */
-    private static boolean isPlain(final String value) {
-        for (int i = 0; i < value.length(); i++) {
-            final char c = value.charAt(i);
-            if (c == '"' || c == ',' || Character.isISOControl(c)) {
-                return false;
-            }
-        }
-        return true;
+    /** Returns a writer that leaves white space, line breaks and a leading # as they are. */
+    private static CsvWriter writer() {
+        final CsvWriterSettings settings = new CsvWriterSettings();
+        settings.trimValues(false);
+        settings.setSkipEmptyLines(false);
+        settings.setQuoteEscapingEnabled(true);
+        settings.setQuotationTriggers('\r');
+        settings.setNormalizeLineEndingsWithinQuotes(false);
+        settings.setMaxCharsPerColumn(-1);
+        settings.getFormat().setComment('\0');
+        return new CsvWriter(settings);
     }
 
     /**

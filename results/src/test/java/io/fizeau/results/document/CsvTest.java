@@ -2,6 +2,7 @@ package io.fizeau.results.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.DoubleStream;
@@ -12,6 +13,15 @@ class CsvTest {
     void shouldQuoteFieldsWithDelimiters() {
         assertThat(Csv.line(List.of("a", "b,c", "say \"x\"", "two\nlines", "")))
                 .isEqualTo("a,\"b,c\",\"say \"\"x\"\"\",\"two\nlines\",\r\n");
+    }
+
+    @Test
+    void shouldKeepWhiteSpaceLineBreaksAndLongFields() {
+        final String text = "x".repeat(100_000);
+        assertThat(Csv.line(List.of("#a", " b ", "c\rd", "e\r\nf", "\"", text)))
+                .isEqualTo("#a, b ,\"c\rd\",\"e\r\nf\",\"\"\"\"," + text + "\r\n");
+        assertThat(Csv.line(Collections.nCopies(2_000, "1"))).isEqualTo("1,".repeat(1_999) + "1\r\n");
+        assertThat(Csv.line(List.of(""))).isEqualTo("\r\n");
     }
 
     @Test
