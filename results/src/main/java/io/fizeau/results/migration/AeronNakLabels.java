@@ -1,5 +1,6 @@
 package io.fizeau.results.migration;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -39,10 +40,10 @@ public final class AeronNakLabels {
         final String labels = TRUE_LABELS.entrySet().stream()
                 .map(label -> "WHEN '" + label.getKey() + "' THEN '" + label.getValue() + "'")
                 .collect(Collectors.joining(" "));
-        return """
+        return String.format(Locale.ROOT, """
                 SELECT * EXCLUDE (has_naks) REPLACE (if(has_naks, CASE metric %s ELSE metric END, metric) AS metric)
                 FROM %s LEFT JOIN (SELECT DISTINCT run, row, true AS has_naks FROM %s WHERE metric IN ('%s', '%s')) USING (run, row)
                 WHERE has_naks IS NULL OR metric <> '%s'
-                """.formatted(labels, table, forks, OF_CLIENT, OF_SERVER, INFERRED_DROPS);
+                """, labels, table, forks, OF_CLIENT, OF_SERVER, INFERRED_DROPS);
     }
 }

@@ -1,6 +1,7 @@
 package io.fizeau.results.migration;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -93,13 +94,13 @@ public final class StoreMigration {
                 *, metric IN ('p50', 'p90', 'p99', 'p99.9')
                     AND bool_or(metric = 'undisturbed') OVER (PARTITION BY run, row, fork) AS is_estimate
                 """, "forks");
-        tables.define("forks", """
+        tables.define("forks", String.format(Locale.ROOT, """
                 SELECT * REPLACE (if(is_estimate, 'stallCorrected:' || metric, metric) AS metric) FROM %1$s
                 UNION ALL (
                     SELECT e.* REPLACE (m.value AS value) FROM %1$s e JOIN %1$s m USING (run, row, fork)
                     WHERE e.is_estimate AND m.metric IN ('response:' || e.metric, 'service:' || e.metric)
                     QUALIFY row_number() OVER (PARTITION BY e.run, e.row, e.fork, e.metric ORDER BY m.metric) = 1)
-                """.formatted(tables.get("forks")));
+                """, tables.get("forks")));
     }
 
     /** Version 5 had only the values of forks. The name of a metric implies its column {@code basis}. */
@@ -108,26 +109,27 @@ public final class StoreMigration {
         tables.select("*, NULL::BOOLEAN AS uncertain", "percentiles");
         tables.rename("benchmark_full", Manifest2.BENCHMARKS, "rows");
         tables.rename("metric", Manifest2.LABELS, "forks");
-        tables.define("metrics", """
+        tables.define("metrics", String.format(Locale.ROOT, """
                 SELECT %s, metric, unit, better, median(value) AS value, min(value) AS min, max(value) AS max, count(*) AS forks,
                     bool_and(valid) AS valid, bool_or(uncertain) AS uncertain
                 FROM %s GROUP BY ALL
-                """.formatted(KEY_COLUMNS, tables.get("forks")));
+                """, KEY_COLUMNS, tables.get("forks")));
     }
 
     /** Version 8 had a percentile curve for each fork. Its points become metrics of the fork. */
     private static void from8(final StoreTables tables) {
-        tables.define("forks", """
+        tables.define(
+                "forks", String.format(Locale.ROOT, """
                 FROM %s UNION ALL BY NAME
                 SELECT %s, fork, 'curve:' || latency || ':' || percentile AS metric, 'ns' AS unit, 'lower' AS better,
                     value_ns AS value, valid, uncertain
                 FROM %s
-                """.formatted(tables.get("forks"), KEY_COLUMNS, tables.get("percentiles")));
-        tables.define("percentiles", """
+                """, tables.get("forks"), KEY_COLUMNS, tables.get("percentiles")));
+        tables.define("percentiles", String.format(Locale.ROOT, """
                 SELECT %s, latency, percentile, median(value_ns) AS value_ns, min(value_ns) AS min_ns, max(value_ns) AS max_ns,
                     sum(beyond)::BIGINT AS beyond, bool_and(valid) AS valid, bool_or(uncertain) AS uncertain
                 FROM %s GROUP BY ALL
-                """.formatted(KEY_COLUMNS, tables.get("percentiles")));
+                """, KEY_COLUMNS, tables.get("percentiles")));
     }
 
     /** A run without a side is its own. */
