@@ -50,7 +50,10 @@ final class KeyOptions {
             case SINGLE -> option.type(String.class);
             case REPEATED -> option.type(List.class).auxiliaryTypes(String.class);
             case COMMA_SEPARATED ->
-                option.type(List.class).auxiliaryTypes(String.class).splitRegex(", *");
+                option.type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .splitRegex(", *")
+                        .splitRegexSynopsisLabel(",");
         };
         return typed.build();
     }
