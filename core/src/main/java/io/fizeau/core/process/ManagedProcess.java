@@ -1,11 +1,11 @@
 package io.fizeau.core.process;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.UserFiles;
 import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Settings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -111,14 +111,16 @@ public record ManagedProcess(
     /** Returns the content of the configuration file, with one character for each byte; empty without a file. */
     String readConfig() {
         try {
-            final String text = config.isEmpty() ? "" : Files.readString(Path.of(config), StandardCharsets.ISO_8859_1);
+            final String text =
+                    config.isEmpty() ? "" : new String(UserFiles.read(Path.of(config)), StandardCharsets.ISO_8859_1);
             if (!text.contains(PORT) && !command.contains(PORT)) {
                 throw TransportException.badRequest(config + " or the command must contain " + PORT
                         + ", because the servers of a comparison run at the same time");
             }
             return text;
         } catch (final IOException e) {
-            throw TransportException.badRequest("config " + config + " is not a readable file", e);
+            throw TransportException.badRequest(
+                    "config " + config + " is not a readable file of at most " + UserFiles.MAX_MIB + " MiB", e);
         }
     }
 

@@ -12,6 +12,7 @@ import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.run.Thresholds;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +68,11 @@ public final class MultiRunEvaluation {
                 .filter(candidate -> RunComparisons.design(base, candidate) == ComparisonDesign.RUNS)
                 .count();
         final double significance = ComparisonEngine.SIGNIFICANCE / Math.max(1, testedCount);
+        final IdentityHashMap<Run, RunEvaluation> evaluations = new IdentityHashMap<>();
+        runs.forEach(named -> evaluations.put(named.evaluation().run(), named.evaluation()));
         sideComparisons = candidates.stream()
-                .map(candidate -> RunComparisons.of(base, candidate, conditions, checks, isForced, significance))
+                .map(candidate ->
+                        RunComparisons.of(base, candidate, conditions, evaluations, checks, isForced, significance))
                 .toList();
         for (final RunComparison comparison : sideComparisons) {
             baseKeys.put(

@@ -6,14 +6,15 @@ import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,11 +41,12 @@ final class RowMatcher {
             final ComparisonSide base,
             final ComparisonSide candidate,
             final Map<String, Set<String>> conditions,
+            final IdentityHashMap<Run, RunEvaluation> evaluations,
             final boolean isForced) {
         this.isForced = isForced;
         baseLabel = base.label();
         candidateLabel = candidate.label();
-        match(byKey(base, conditions), byKey(candidate, conditions));
+        match(byKey(base, conditions, evaluations), byKey(candidate, conditions, evaluations));
     }
 
     /**
@@ -103,13 +105,20 @@ final class RowMatcher {
     }
 
     private static Map<RowKey, List<RunRow>> byKey(
-            final ComparisonSide side, final Map<String, Set<String>> conditions) {
+            final ComparisonSide side,
+            final Map<String, Set<String>> conditions,
+            final IdentityHashMap<Run, RunEvaluation> evaluations) {
         final Map<RowKey, List<RunRow>> byKey = new LinkedHashMap<>();
         for (final Run run : side.runs()) {
+            final RunEvaluation evaluation = Objects.requireNonNull(evaluations.get(run));
             for (final Row row : run.rows()) {
                 final RowKey qualifiedKey = key(row, conditions);
                 byKey.computeIfAbsent(qualifiedKey, key -> new ArrayList<>())
-                        .add(new RunRow(qualifiedKey, run, row, Validity.of(run, row)));
+                        .add(new RunRow(
+                                qualifiedKey,
+                                run,
+                                row,
+                                evaluation.runRow(row.key()).validity()));
             }
         }
         return byKey;

@@ -4,6 +4,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class RunComparisons {
      * Compares the candidate with the baseline.
      *
      * @param conditions see {@link RowMatcher#conditions}.
+     * @param evaluations the evaluation of each run, which has judged its rows.
      * @param options the metrics and the equivalence margin.
      * @param isForced whether to compare despite different topologies, machines or parameter values.
      * @param significance the level for the family of all comparisons of these sides.
@@ -33,6 +35,7 @@ final class RunComparisons {
             final ComparisonSide base,
             final ComparisonSide candidate,
             final Map<String, Set<String>> conditions,
+            final IdentityHashMap<Run, RunEvaluation> evaluations,
             final RunChecks options,
             final boolean isForced,
             final double significance) {
@@ -43,7 +46,7 @@ final class RunComparisons {
             return new RunComparison(
                     base, candidate, design, List.of(), differences, List.of(), List.of(refusal.get()));
         }
-        final RowMatcher matcher = new RowMatcher(base, candidate, conditions, isForced);
+        final RowMatcher matcher = new RowMatcher(base, candidate, conditions, evaluations, isForced);
         final ComparisonMetricSelector metricSelector = new ComparisonMetricSelector(matcher.pairings(), options, true);
         final List<MetricComparison> comparisons =
                 ComparisonEngine.compare(matcher.pairings(), design, significance, metricSelector, true);

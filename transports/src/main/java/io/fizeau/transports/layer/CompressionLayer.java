@@ -5,6 +5,7 @@ import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.UserFiles;
 import io.fizeau.core.layer.DecodeResult;
 import io.fizeau.core.layer.Transform;
 import io.fizeau.core.layer.TransformLayer;
@@ -17,7 +18,6 @@ import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import java.io.IOException;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.zip.DataFormatException;
@@ -339,7 +339,7 @@ public abstract class CompressionLayer extends NamedLayer implements TransformLa
             }
             final byte[] dictionary;
             try {
-                dictionary = Files.readAllBytes(Path.of(file));
+                dictionary = UserFiles.read(Path.of(file));
             } catch (final IOException e) {
                 throw TransportException.badRequest("dictionary=" + file + " cannot be read: " + e, e);
             }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.experiment;
 
+import io.fizeau.core.host.UserFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,7 +80,8 @@ public record ClassPath(List<String> elements) {
         for (final String element : elements) {
             final Path path = path(element);
             if (element.startsWith(FILE_MARK)) {
-                for (final Path listed : parse(Files.readString(path)).paths()) {
+                for (final Path listed : parse(new String(UserFiles.read(path), StandardCharsets.UTF_8))
+                        .paths()) {
                     add(workingDirectory.resolve(listed), entries);
                 }
             } else if (path.endsWith(WILDCARD) || Files.exists(path)) {

@@ -8,9 +8,11 @@ import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.UserFiles;
 import io.fizeau.results.run.ManifestHost;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -121,7 +123,7 @@ public final class RemoteManifest {
      */
     public static String read(final Path file) {
         try {
-            final String text = Files.readString(file);
+            final String text = new String(UserFiles.read(file), StandardCharsets.UTF_8);
             final JsonNode root = JSON.readTree(text);
             if (!root.path("schema").asText().equals(SCHEMA)) {
                 throw TransportException.badRequest(

@@ -1,6 +1,7 @@
 package io.fizeau.plugins.http;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.UserFiles;
 import io.fizeau.core.settings.RequestOptions;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.transports.http.HttpClientOptions;
@@ -39,7 +40,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The request that the options describe, and the response that they expect. Immutable, if the buffers are only duplicated. */
 final class RequestTemplate {
-    private static final int MAX_BODY_BYTES = 64 << 20;
 
     final HttpUrl url;
     final boolean isHttp2;
@@ -116,13 +116,12 @@ final class RequestTemplate {
     }
 
     private static ByteBuf readBody(final Path file) {
-        final String error =
-                "the body " + file + " must be a readable file of at most " + (MAX_BODY_BYTES >> 20) + " MiB";
+        final String error = "the body " + file + " must be a readable file of at most " + UserFiles.MAX_MIB + " MiB";
         try {
-            if (!Files.isRegularFile(file) || Files.size(file) > MAX_BODY_BYTES) {
+            if (!Files.isRegularFile(file)) {
                 throw TransportException.badRequest(error);
             }
-            return constant(Files.readAllBytes(file));
+            return constant(UserFiles.read(file));
         } catch (final IOException e) {
             throw TransportException.badRequest(error, e);
         }
