@@ -6,7 +6,7 @@ from pathlib import Path
 
 import fizeau
 
-from .support import temporary_directory
+from .test_package import temporary_directory
 
 RUNS = Path(__file__).resolve().parents[2] / "results/src/test/resources/stored"
 

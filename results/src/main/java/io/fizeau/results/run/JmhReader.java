@@ -287,7 +287,7 @@ public final class JmhReader {
     private static double readDouble(final JsonParser json) throws IOException {
         return switch (json.currentToken()) {
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> json.getDoubleValue();
-            case VALUE_STRING -> JsonFile.parseNonFinite(json.getText());
+            case VALUE_STRING -> JsonFile.parseNumber(json.getText());
             default -> {
                 json.skipChildren();
                 yield Double.NaN;

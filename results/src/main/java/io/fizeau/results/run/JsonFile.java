@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import com.fasterxml.jackson.core.io.NumberInput;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -188,15 +189,15 @@ final class JsonFile {
         if (node.isNumber()) {
             return node.doubleValue();
         }
-        return parseNonFinite(node.asText());
+        return parseNumber(node.asText());
     }
 
-    /** Parses the strings NaN, +INF and -INF, which JMH writes for non-finite numbers. */
-    static double parseNonFinite(final String text) {
+    /** Parses a number in quotes, such as NaN, +INF and -INF, which JMH writes. Any other text is NaN. */
+    static double parseNumber(final String text) {
         return switch (text) {
             case "+INF", "INF", "Infinity" -> Double.POSITIVE_INFINITY;
             case "-INF", "-Infinity" -> Double.NEGATIVE_INFINITY;
-            default -> Double.NaN;
+            default -> NumberInput.looksLikeValidNumber(text) ? Double.parseDouble(text) : Double.NaN;
         };
     }
 

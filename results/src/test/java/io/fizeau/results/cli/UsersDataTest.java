@@ -96,6 +96,17 @@ class UsersDataTest {
                 .contains(name, "-rf json");
     }
 
+    @Test
+    void shouldReadANumberInQuotes() throws IOException {
+        Path file = jmhFile("a", "x", 12);
+        String clean = execute(0, "show", "--format=csv", file.toString());
+        Files.writeString(file, Files.readString(file).replace("12", "\"12\""));
+
+        assertThat(execute(0, "show", "--format=csv", file.toString()))
+                .isEqualTo(clean)
+                .contains(",12,");
+    }
+
     private Path jmhFile(String directory, String type, int score) throws IOException {
         return Files.writeString(
                 Files.createDirectories(temp.resolve(directory)).resolve("result.json"), """

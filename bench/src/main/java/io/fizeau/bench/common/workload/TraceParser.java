@@ -94,6 +94,7 @@ public final class TraceParser {
         final CsvParserSettings settings = new CsvParserSettings();
         settings.setDelimiterDetectionEnabled(true, ';', '\t', ',');
         settings.setLineSeparatorDetectionEnabled(true);
+        settings.setEscapeUnquotedValues(true); // its faster way misses a \n in a file that starts with \r\n
         settings.setReadInputOnSeparateThread(false);
         settings.setCommentProcessingEnabled(false);
         settings.setSkipEmptyLines(false);
@@ -139,7 +140,7 @@ public final class TraceParser {
         if (rowCount == 0 && !hasHeader && Stream.of(fields).allMatch(HEADING.asMatchPredicate())) {
             onHeader(List.of(fields).subList(0, count));
         } else if (count > columns.count()
-                || count <= Math.max(columns.time(), Math.max(columns.request(), columns.response()))) {
+                || fields.length <= Math.max(columns.time(), Math.max(columns.request(), columns.response()))) {
             throw error("expected the " + columns.count() + " fields "
                     + (hasHeader ? "of the header" : "time,request,response") + ", but found " + count);
         } else {

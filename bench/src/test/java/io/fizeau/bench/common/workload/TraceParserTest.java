@@ -31,6 +31,7 @@ class TraceParserTest {
     @ValueSource(
             strings = {
                 "time\trequest\tresponse\n0\t180\t4096\n0.25\t212\t96\n",
+                "time,request,response\r\n0,180,4096\n0.25,212,96\n",
                 "time;request;response\r\n0;180;4096\r\n0,25;212;96\r\n",
                 "0;180;4096\n0,25;212;96\n",
                 "\"time\",\"request\",\"response\"\n\"0\",\"180\",\"4096\"\n\"0.25\",\"212\",\"96\"\n",

@@ -95,7 +95,7 @@ public final class CapacityTraces {
                     MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.US_ASCII));
             final String name = file.getFileName()
                     .toString()
-                    .replaceFirst("(-\\p{XDigit}{6})?\\.trace$", "")
+                    .replaceFirst("(?i)(-\\p{XDigit}{6})?\\.trace$", "")
                     .replaceAll("[^\\w.-]", "_");
             return name + '-' + HexFormat.of().formatHex(hash, 0, HASH_BYTES) + ".trace";
         } catch (final NoSuchAlgorithmException e) {
