@@ -13,6 +13,7 @@ from ._comparison import Comparison
 from ._experiment import run, sweep
 from ._launcher import FizeauError, home, reference
 from ._results import Results, load
+from ._store import query
 from ._theme import set_theme
 
 __all__ = [
@@ -23,6 +24,7 @@ __all__ = [
     "Results",
     "home",
     "load",
+    "query",
     "reference",
     "run",
     "set_theme",

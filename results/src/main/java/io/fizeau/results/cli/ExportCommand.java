@@ -63,7 +63,7 @@ public final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         OptionRules.rejectUnless(spec, format == ExportFormat.PARQUET, "--format parquet", "--prune");
-        return format == ExportFormat.ZIP ? pack(runs.readOne("--format zip")) : writeTables(runs.resolve());
+        return format == ExportFormat.ZIP ? pack(runs.readOne("--format zip")) : writeTables();
     }
 
     private int pack(final Run run) {
@@ -90,8 +90,13 @@ public final class ExportCommand implements Callable<Integer> {
         return ExitStatus.OK;
     }
 
-    private int writeTables(final List<RunArgument> arguments) {
+    private int writeTables() {
         final Path store = outputPath == null ? workDirectory.resolve("results/store") : outputPath;
+        // A store can be upgraded and pruned although its runs are gone.
+        final List<RunArgument> arguments =
+                format == ExportFormat.PARQUET && ParquetStore.isStore(store) && runs.isEmpty()
+                        ? List.of()
+                        : runs.resolve();
         RunOutputs.check(store, arguments.stream().map(RunArgument::location).toList());
         final ExportProgress progress =
                 ConsoleMessages.progress(spec.commandLine().getErr());
@@ -101,7 +106,7 @@ public final class ExportCommand implements Callable<Integer> {
         final PrintWriter err = spec.commandLine().getErr();
         ConsoleMessages.printErrors(err, report.problems());
         ConsoleMessages.printNotices(err, report.notices());
-        if (report.readCount() + report.unchangedCount() == 0) {
+        if (!arguments.isEmpty() && report.readCount() + report.unchangedCount() == 0) {
             throw new ResultsException(
                     store + ": nothing was written, because none of " + arguments.size() + " runs could be read");
         }

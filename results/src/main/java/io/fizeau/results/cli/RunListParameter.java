@@ -29,6 +29,11 @@ final class RunListParameter {
         return runsDirectory.read(arguments.isEmpty() ? RunResolver.LATEST : arguments.get(0));
     }
 
+    /** Returns whether no run is named, and the directory of runs has none. */
+    boolean isEmpty() {
+        return arguments.isEmpty() && !runsDirectory.hasRuns();
+    }
+
     List<RunArgument> resolve() {
         return arguments.isEmpty()
                 ? runsDirectory.listAll().stream()

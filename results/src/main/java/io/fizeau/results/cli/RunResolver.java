@@ -4,6 +4,7 @@ import io.fizeau.results.run.PackedRun;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.store.ParquetStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -75,6 +76,12 @@ final class RunResolver {
         try {
             final Path path = Path.of(argument);
             for (final Path candidate : List.of(path, runsDirectory.resolve(path))) {
+                if (ParquetStore.isStore(candidate)
+                        && !RunReader.isRunFolder(candidate)
+                        && listRuns(candidate).stream().noneMatch(RunResolver::isRun)) {
+                    throw new ResultsException(
+                            candidate + ": is a store, not a run: read it with 'fizeau query --store'");
+                }
                 if (exists(candidate)) {
                     return PackedRun.stripExtension(candidate);
                 }
@@ -120,7 +127,7 @@ final class RunResolver {
         return folder.getFileName().toString().matches("\\d{8}T\\d{6}Z-.*");
     }
 
-    private static List<Path> listRuns(final Path runsDirectory) {
+    static List<Path> listRuns(final Path runsDirectory) {
         if (!Files.isDirectory(runsDirectory)) {
             throw new ResultsException(
                     runsDirectory

@@ -3,6 +3,7 @@ package io.fizeau.results.cli;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,6 +42,10 @@ final class RunsDirectoryOption {
         final Run run = RunReader.read(location);
         ConsoleMessages.printErrors(spec.commandLine().getErr(), run.files().warnings());
         return run;
+    }
+
+    boolean hasRuns() {
+        return Files.isDirectory(directory) && !RunResolver.listRuns(directory).isEmpty();
     }
 
     List<Path> listAll() {

@@ -109,9 +109,7 @@ public record Percentile(String latencyName, String percentileName) implements F
         if (forks.isEmpty() || forks.stream().anyMatch(Saturation::isSaturated)) {
             return Uncertainty.NONE; // a queue is a single episode, but the percentile is a valid lower bound
         }
-        if (isMerged()
-                && lacksSamples(forks)
-                && forks.stream().anyMatch(fork -> fork.latencies().logs().containsKey(distributionName()))) {
+        if (isMerged() && lacksSamples(forks) && forks.stream().anyMatch(fork -> hadLog(fork, forks.size()))) {
             return Uncertainty.UNUSABLE_LOG;
         }
         final MergedPercentile merged = ofAllMessages(forks);
@@ -125,6 +123,14 @@ public record Percentile(String latencyName, String percentileName) implements F
             return Uncertainty.SCHEDULE_LAG;
         }
         return percent() == 100 || isSupported(forks, merged) ? Uncertainty.NONE : Uncertainty.FEW_EPISODES;
+    }
+
+    /** A fork of a run folder that reports a distribution has also logged it. Only several forks need them. */
+    private boolean hadLog(final ForkResult fork, final int forkCount) {
+        return fork.latencies().logs().containsKey(distributionName())
+                || (forkCount > 1
+                        && fork.latencies().lacksAllLogs()
+                        && !Double.isNaN(ForkMetrics.secondary(fork, distributionName())));
     }
 
     /** JMH's samples cover only some messages, and include its clock reads. They never replace a percentile that the benchmark reports. */

@@ -1,6 +1,7 @@
 package io.fizeau.results.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
@@ -86,6 +87,7 @@ final class Manifest1 implements RunStep {
         JsonEdits.renameFields(manifest, FIELDS);
         manifest.path("transports").forEach(transport -> JsonEdits.renameFields(transport, FIELDS));
         manifest.path("skipped").forEach(transport -> JsonEdits.renameFields(transport, FIELDS));
+        moveFloorToEnd(manifest.path("transports"));
         JsonEdits.renameFields(manifest.path("sweep"), FIELDS);
         for (final ObjectNode bracket : JsonEdits.objects(manifest.path("sweep").path("brackets"))) {
             JsonEdits.renameFields(bracket, FIELDS);
@@ -94,6 +96,14 @@ final class Manifest1 implements RunStep {
             upgradeParams(bracket.path("params"));
         }
         JsonEdits.objects(manifest.path("forks")).forEach(Manifest1::upgradeFork);
+    }
+
+    /** The first transport is the baseline. In this version, it was the harness's own floor, which ran in fewer rounds. */
+    private static void moveFloorToEnd(final JsonNode transports) {
+        if (transports instanceof ArrayNode array
+                && array.path(0).path("spec").asText().equals("inproc")) {
+            array.add(array.remove(0));
+        }
     }
 
     private static void upgradeParams(final JsonNode params) {

@@ -100,6 +100,11 @@ public final class RecordedLatencies {
         return logs;
     }
 
+    /** Returns whether this is a fork of a run folder that has none of the fork's logs. */
+    public boolean lacksAllLogs() {
+        return logs.isEmpty() && !benchmark.isEmpty();
+    }
+
     /**
      * Returns the samples of a latency such as {@code service}, in nanoseconds; empty if its log is missing or
      * unusable.

@@ -74,8 +74,8 @@ public final class CsvExport {
         }
 
         @Override
-        public Optional<String> findDuplicate(final IngestSource source, final String hash) {
-            return Optional.ofNullable(runNamesByHash.get(hash));
+        public Optional<String> describeRedundant(final IngestSource source, final String hash, final Run run) {
+            return Optional.ofNullable(runNamesByHash.get(hash)).map(name -> "a duplicate of " + name);
         }
 
         @Override

@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -57,11 +58,19 @@ final class DuckDb implements AutoCloseable {
         }
     }
 
-    /** Executes an internally generated query for one Boolean, and returns whether it is true. */
-    boolean isTrue(final String sql) {
+    /** Executes an internally generated query that yields no NULL, and returns its records as text. */
+    List<List<String>> texts(final String sql) {
         try (Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery(sql)) {
-            return result.next() && result.getBoolean(1);
+            final List<List<String>> records = new ArrayList<>();
+            while (result.next()) {
+                final List<String> values = new ArrayList<>();
+                for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+                    values.add(result.getString(column));
+                }
+                records.add(values);
+            }
+            return records;
         } catch (final SQLException e) {
             throw new ResultsException(message(e));
         }
@@ -90,12 +99,22 @@ final class DuckDb implements AutoCloseable {
         return '\'' + text.replace("'", "''") + '\'';
     }
 
-    /** Returns an SQL expression that reads the Parquet files as one relation. */
+    /** Returns the pattern that matches only this file. DuckDB takes every path for a pattern. */
+    static String pattern(final Path file) {
+        return file.toString().replaceAll("[*?\\[]", "[$0]");
+    }
+
+    /**
+     * Returns an SQL expression that reads the Parquet files as one relation, with the column {@code month}. Hive partitioning
+     * would also take a column from any folder above the store that is named like {@code run=7}.
+     */
     static String files(final List<Path> files) {
         return files.stream()
-                .map(file -> sqlLiteral(file.toString()))
+                .map(file -> sqlLiteral(pattern(file)))
                 .collect(Collectors.joining(
-                        ", ", "read_parquet([", "], hive_partitioning = true, hive_types_autocast = false)"));
+                        ", ",
+                        "(SELECT *, substr(parse_path(filename)[-2], length('month=') + 1) AS month FROM read_parquet([",
+                        "], hive_partitioning = false))"));
     }
 
     @Override

@@ -82,9 +82,10 @@ final class Ingestion {
         final Run run = RunReader.read(source.location());
         final String hash = hash(run);
         notices.addAll(run.files().warnings());
-        final Optional<String> duplicateName = target.findDuplicate(source, hash);
-        if (duplicateName.isPresent()) {
-            notices.add(source.location() + ": skipped as a duplicate of " + duplicateName.get());
+        final Optional<String> redundant = target.describeRedundant(source, hash, run);
+        if (redundant.isPresent()) {
+            notices.add(source.location() + ": skipped as " + redundant.get());
+            unchangedCount++;
             return;
         }
         Stream.concat(run.problems().stream(), target.accept(source, hash, run).stream())
@@ -107,6 +108,7 @@ final class Ingestion {
             appendFileFingerprint(fingerprint, location);
             appendFileFingerprint(fingerprint, location.resolve("jmh"));
         }
+        appendFileFingerprint(fingerprint, location.resolve("histograms"));
         // The next result of a CI job may have the same path, size and time.
         if (Files.isRegularFile(location) && PackedRun.resolveArchive(location).isEmpty()) {
             fingerprint.append(hash(location, RunFiles.open(location).jmhResults()));

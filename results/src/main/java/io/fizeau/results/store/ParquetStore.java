@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,6 +60,8 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     private final Map<String, StorePart> parts = new LinkedHashMap<>();
     private final NavigableMap<String, StoredRun> runs = new TreeMap<>();
     private final Map<String, String> runNamesByHash = new HashMap<>();
+    /** The names of the runs of earlier exports, by their start time and label. */
+    private final Map<List<String>, List<String>> runNamesByStart = new HashMap<>();
     /** The names of the runs that this export has found or added. */
     private final Set<String> exportedNames = new HashSet<>();
     /** The buffered runs, by month. */
@@ -100,6 +103,7 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
             // Prune first, so that a moved run is not treated as a duplicate of its old entry.
             store.commit(deletedRuns);
             store.runNamesByHash.values().removeAll(deletedRuns);
+            store.readStartTimes();
             final ExportReport report = new Ingestion(store, progress).ingestAll(arguments);
             store.commit(Set.of());
             store.compact();
@@ -110,6 +114,11 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
                     report.notices(),
                     report.problems());
         }
+    }
+
+    /** Returns whether a directory has the catalog of a store. */
+    public static boolean isStore(final Path directory) {
+        return Files.exists(directory.resolve(StoreCatalog.FILE));
     }
 
     static ParquetStore open(final Path directory) {
@@ -168,17 +177,73 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     @Override
     public boolean isUpToDate(final IngestSource source) {
         final Optional<StoredRun> entry = namesakes(source)
-                .filter(stored -> !stored.migrated() && stored.isUnchanged(source))
+                .filter(stored -> !stored.migrated()
+                        && stored.isUnchanged(source)
+                        && stored.stamp().equals(source.fingerprint()))
                 .findFirst();
         entry.ifPresent(stored -> exportedNames.add(stored.run()));
         return entry.isPresent();
     }
 
     @Override
-    public Optional<String> findDuplicate(final IngestSource source, final String hash) {
-        return Optional.ofNullable(runNamesByHash.get(hash))
-                .filter(name ->
-                        namesakes(source).noneMatch(stored -> stored.run().equals(name)));
+    public Optional<String> describeRedundant(final IngestSource source, final String hash, final Run run) {
+        final String twin = runNamesByHash.get(hash);
+        if (twin != null && exportedNames.contains(twin)) {
+            return Optional.of("a duplicate of " + twin);
+        }
+        return findSame(source, hash, run).flatMap(stored -> {
+            final Completeness old = Completeness.of(stored.run(), table -> selectAll(stored, table), duckDb);
+            final Completeness found = Completeness.of(run);
+            if (found.lacksPartOf(old)) {
+                return Optional.of("an incomplete copy of " + stored.run() + ", which has more forks or histograms");
+            }
+            final Path location = Path.of(stored.location());
+            final boolean isCopy =
+                    stored.hash().equals(hash) && !location.equals(source.location()) && Files.exists(location);
+            return Optional.of("a duplicate of " + stored.run())
+                    .filter(text -> isCopy && !stored.migrated() && !old.lacksPartOf(found));
+        });
+    }
+
+    private String selectAll(final StoredRun run, final StoreTable table) {
+        return files.selectAll(List.of(Objects.requireNonNull(parts.get(run.part()))), table);
+    }
+
+    private void readStartTimes() {
+        if (!parts.isEmpty()) {
+            duckDb.texts("SELECT run, epoch_us(started_at), coalesce(label, '') FROM ("
+                            + files.selectAll(List.copyOf(parts.values()), StoreTable.RUNS)
+                            + ") WHERE started_at IS NOT NULL")
+                    .forEach(run -> runNamesByStart
+                            .computeIfAbsent(run.subList(1, run.size()), start -> new ArrayList<>())
+                            .add(run.get(0)));
+        }
+    }
+
+    /** Returns what an earlier export stored of this run, under any name and perhaps in another state. */
+    private Optional<StoredRun> findSame(final IngestSource source, final String hash, final Run run) {
+        return Stream.of(
+                        Stream.ofNullable(runNamesByHash.get(hash)).flatMap(name -> Stream.ofNullable(runs.get(name))),
+                        runs.values().stream().filter(stored -> stored.isUnchanged(source)),
+                        startedWith(run).filter(stored -> stored.migrated() || hasTakenPlaceOf(stored, source)))
+                .flatMap(Function.identity())
+                .filter(stored -> !exportedNames.contains(stored.run()))
+                .findFirst();
+    }
+
+    /** The sides of an interleaved pair started in the same microsecond, but have different labels. */
+    private Stream<StoredRun> startedWith(final Run run) {
+        return Stream.ofNullable(RunRecords.instantOrNull(run.manifest().startedAt()))
+                .map(start -> List.of(
+                        "" + ChronoUnit.MICROS.between(Instant.EPOCH, start),
+                        run.manifest().label()))
+                .flatMap(start -> runNamesByStart.getOrDefault(start, List.of()).stream())
+                .flatMap(name -> Stream.ofNullable(runs.get(name)));
+    }
+
+    private static boolean hasTakenPlaceOf(final StoredRun stored, final IngestSource source) {
+        final Path location = Path.of(stored.location());
+        return location.equals(source.location()) || !Files.exists(location);
     }
 
     /** Returns the runs of earlier exports that may be the source: those with its name, or with its side's name and a number. */
@@ -192,34 +257,14 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
 
     /** Returns the name of the same run in the store, or else a name that no run has. */
     private String storedName(final IngestSource source, final String hash, final Run run) {
-        return namesakes(source)
-                .filter(stored -> stored.hash().equals(hash) || stored.isUnchanged(source) || continues(run, stored))
+        return findSame(source, hash, run)
                 .map(StoredRun::run)
-                .findFirst()
                 .orElseGet(() -> Stream.concat(
                                 Stream.of(source.name()),
                                 Stream.iterate(2, number -> number + 1).map(number -> source.side() + ' ' + number))
                         .filter(name -> !runs.containsKey(name) && !exportedNames.contains(name))
                         .findFirst()
                         .orElseThrow());
-    }
-
-    /** Returns whether a run is a later state of a stored one: it started at the same time, took its place, and has lost no fork. */
-    private boolean continues(final Run run, final StoredRun stored) {
-        final Instant startedAt = RunRecords.instantOrNull(run.manifest().startedAt());
-        final Path location = Path.of(stored.location());
-        if (startedAt == null || (!location.equals(run.location()) && Files.exists(location))) {
-            return false;
-        }
-        final List<StorePart> part = List.of(Objects.requireNonNull(parts.get(stored.part())));
-        return duckDb.isTrue("SELECT epoch_ms(any_value(started_at)) = " + startedAt.toEpochMilli()
-                + " AND sum(forks_ok) <= "
-                + run.rows().stream()
-                        .mapToInt(row -> row.successfulForks().size())
-                        .sum()
-                + " FROM (" + files.selectAll(part, StoreTable.RUNS) + ") JOIN ("
-                + files.selectAll(part, StoreTable.ROWS)
-                + ") USING (run) WHERE run = " + DuckDb.sqlLiteral(stored.run()));
     }
 
     @Override
@@ -235,8 +280,9 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
             tables.clear();
             throw e;
         }
-        if (!name.equals(source.name()) && !runs.containsKey(name)) {
-            problems.add("stored as '" + name + "', because another run has its name");
+        if (!name.equals(source.name())) {
+            problems.add("stored as '" + name
+                    + (runs.containsKey(name) ? "', as before" : "', because another run has its name"));
         }
         pendingRuns
                 .computeIfAbsent(month(run, name), month -> new TreeMap<>())

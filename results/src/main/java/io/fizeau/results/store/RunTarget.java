@@ -15,8 +15,8 @@ interface RunTarget {
     /** Returns whether the target already contains the current state of the run. */
     boolean isUpToDate(IngestSource source);
 
-    /** Returns the name of another run in the target with the same content hash, if any. */
-    Optional<String> findDuplicate(IngestSource source, String hash);
+    /** Returns what the run is, such as {@code a duplicate of NAME}, if the target already has all of its results. */
+    Optional<String> describeRedundant(IngestSource source, String hash, Run run);
 
     /**
      * Adds a run. It replaces only an earlier state of the same run.

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param runs sorted by name.
  */
 record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredRun> runs) {
-    private static final String FILE = "store.json";
+    static final String FILE = "store.json";
 
     StoreCatalog(final int next, final Collection<StorePart> parts, final Collection<StoredRun> runs) {
         this(StoreTable.SCHEMA, next, List.copyOf(parts), List.copyOf(runs));

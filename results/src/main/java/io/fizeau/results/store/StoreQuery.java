@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ResultsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,6 +15,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,8 +38,10 @@ public final class StoreQuery {
             final Path directory, final String sql, final int timeoutSeconds, final QueryResultHandler handler) {
         final StoreCatalog catalog = StoreCatalog.read(directory)
                 .filter(storedCatalog -> !storedCatalog.parts().isEmpty())
-                .orElseThrow(
-                        () -> new ResultsException(directory + ": contains no store: create one with 'fizeau export'"));
+                .orElseThrow(() -> new ResultsException(directory
+                        + (Files.isRegularFile(directory)
+                                ? ": is a file, but a store is a directory: unpack it"
+                                : ": contains no store: create one with 'fizeau export'")));
         // A query writes nothing, so it cannot interfere with the scratch directory of a concurrent export.
         try (DuckDb duckDb = DuckDb.open(Path.of(""))) {
             final Connection connection = duckDb.connection();
@@ -47,7 +51,9 @@ public final class StoreQuery {
                 duckDb.execute("CREATE VIEW " + table.label() + " AS " + catalog.select(root, catalog.parts(), table));
             }
             final List<String> allowedPaths = catalog.files(root).stream()
-                    .map(file -> DuckDb.sqlLiteral(file.toString()))
+                    .flatMap(file -> Stream.of(file.toString(), DuckDb.pattern(file)))
+                    .distinct()
+                    .map(DuckDb::sqlLiteral)
                     .toList();
             duckDb.execute("SET allowed_paths = [" + String.join(", ", allowedPaths) + "]");
             duckDb.execute("SET enable_external_access = false");

@@ -276,7 +276,7 @@ final class ValidityRules {
 
     /** Checks for forks that are missing in a finished round. Sweeps are exempt because they have no rounds. */
     private static Stream<Finding> checkMissingForks(final Run run, final Row row) {
-        if (!run.hasManifest() || run.manifest().sweep().isPresent()) {
+        if (!run.hasManifest() || run.manifest().sweep().isPresent() || runsInEveryNthRound(run, row)) {
             return Stream.empty();
         }
 
@@ -305,6 +305,14 @@ final class ValidityRules {
                         "{missing:fork} missing: no fork in round {rounds}",
                         missingRounds.size(),
                         missingRounds.stream().map(round -> "" + (round + 1)).collect(Collectors.joining(", "))));
+    }
+
+    private static boolean runsInEveryNthRound(final Run run, final Row row) {
+        final Set<Integer> rounds = rounds(row);
+        final int planned = run.manifest().rounds().planned();
+        return rounds.size() > 1
+                && planned > 0
+                && rounds.stream().allMatch(round -> round < planned && round * rounds.size() % planned == 0);
     }
 
     private static Map<String, String> scenario(final Row row) {

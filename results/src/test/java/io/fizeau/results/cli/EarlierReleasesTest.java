@@ -129,10 +129,51 @@ class EarlierReleasesTest {
     void shouldReplaceAMigratedRunByItsFolder() throws IOException {
         unpack("store-1.zip", Path.of(store()));
 
-        execute(0, "export", "--out", store(), "quick=" + STORED.resolve("manifest-1.zip"));
+        execute(0, "export", "--out", store(), "renamed=" + STORED.resolve("manifest-1.zip"));
 
         assertThat(query("select run from runs order by 1")).containsExactly("quick", "sweep");
         assertThat(query("select distinct run from histograms")).containsExactly("quick");
+    }
+
+    @Test
+    void shouldUpgradeAStoreWhoseRunsAreGone() throws IOException {
+        unpack("store-5.zip", Path.of(store()));
+
+        execute(0, "export", "--out", store(), "--runs", temp.resolve("gone").toString());
+
+        assertThat(Path.of(store(), "store.json")).content().contains(StoreTable.SCHEMA);
+        assertThat(query("select count(*) from rows")).containsExactly("4");
+        assertThat(execute(2, "show", store())).contains("is a store", "query --store");
+    }
+
+    @Test
+    void shouldKeepBothSidesOfAPairThatStartedTogether() throws IOException {
+        for (String side : List.of("base", "candidate")) {
+            Path manifest = unpack("manifest-1.zip", temp).resolve("quick/manifest.json");
+            Files.writeString(manifest, Files.readString(manifest).replaceFirst("(\"label\"\\s*:\\s*\")", "$1" + side));
+            execute(0, "export", "--out", store(), temp.resolve("quick").toString());
+            Files.move(temp.resolve("quick"), temp.resolve(side));
+        }
+
+        assertThat(query("select run from runs order by 1")).containsExactly("quick", "quick 2");
+    }
+
+    @Test
+    void shouldKeepTheCopyOfARunThatHasItsHistograms() throws IOException {
+        Path run = unpack("manifest-3.zip", temp).resolve("quick");
+        String uncertain = "select distinct uncertain from metrics where metric = 'p99' and benchmark like 'Round%'";
+        Path aside = Files.move(run.resolve("histograms"), temp.resolve("aside"));
+        execute(0, "export", "--out", store(), run.toString());
+        assertThat(query(uncertain)).containsExactly("true");
+
+        Files.move(aside, run.resolve("histograms"));
+        execute(0, "export", "--out", store(), run.toString());
+        assertThat(query(uncertain)).contains("false");
+        List<List<String>> complete = records();
+
+        Files.move(run.resolve("histograms"), aside);
+        assertThat(execute(0, "export", "--out", store(), run.toString())).contains("incomplete copy of quick");
+        assertThat(records()).isEqualTo(complete);
     }
 
     @Test

@@ -133,7 +133,11 @@ class EverySuiteTest {
                 .isEqualTo(noisy.kind() == MetricKind.TAIL ? ExitStatus.OK : ExitStatus.INVALID);
         CliOutcome selected = execute("show", run, "--fail-on-regression", "--metric=" + noisy.id());
         assertThat(selected.status()).isEqualTo(ExitStatus.INVALID);
-        assertThat(selected.errors()).anyMatch(line -> line.contains("does not exclude a regression beyond 10 %"));
+        // With its mean, a fork reports a whole distribution, whose log these runs lack.
+        boolean lacksLogs =
+                noisy.kind() == MetricKind.TAIL && suite.primaryMetrics().contains(Metrics.MEAN);
+        String reason = lacksLogs ? "a histogram log is missing" : "does not exclude a regression beyond 10 %";
+        assertThat(selected.errors()).anyMatch(line -> line.contains(reason));
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Users' results are neither lost nor misread, and their text stays text. */
 class UsersDataTest {
@@ -32,6 +33,48 @@ class UsersDataTest {
         assertThat(execute(0, "query", "--store", store, "--format=csv", "select run, value from metrics order by 2")
                         .lines())
                 .containsExactly("run,value", "result.json,100", "result.json 2,200", "result.json 3,300");
+    }
+
+    @Test
+    void shouldFollowAFileThatWasMoved() throws IOException {
+        String store = temp.resolve("store").toString();
+        Path file = jmhFile("a", "x", 100);
+        execute(0, "export", "--out", store, file.toString());
+
+        execute(
+                0,
+                "export",
+                "--out",
+                store,
+                Files.copy(file, temp.resolve("copy.json")).toString());
+        execute(
+                0,
+                "export",
+                "--out",
+                store,
+                Files.move(file, temp.resolve("moved.json")).toString());
+        execute(0, "export", "--out", store, "--prune", "b=" + jmhFile("b", "x", 200));
+
+        assertThat(execute(0, "query", "--store", store, "--format=csv", "select run, value from metrics order by 2")
+                        .lines())
+                .containsExactly("run,value", "result.json,100", "b,200");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run=7/store", "month=1/st[3]", "s*"})
+    void shouldTakeTheStoresPathLiterally(String name) throws IOException {
+        String store = temp.resolve(name).toString();
+        execute(
+                0,
+                "export",
+                "--out",
+                temp.resolve("st3").toString(),
+                jmhFile("b", "x", 200).toString());
+        execute(0, "export", "--out", store, jmhFile("a", "x", 100).toString());
+
+        assertThat(execute(0, "query", "--store", store, "--format=csv", "select run, value, month from metrics")
+                        .lines())
+                .containsExactly("run,value,month", "result.json,100,unknown");
     }
 
     @Test
