@@ -27,13 +27,25 @@ record TraceColumns(int time, int request, int response, int count, int timeDigi
 
     /** The words for ns, us and ms. */
     private static final List<Pattern> TIME_UNITS = List.of(
-            Pattern.compile("\\b(ns|nsecs?)\\b|nano"),
-            Pattern.compile("\\b(us|usecs?)\\b|micro"),
-            Pattern.compile("\\b(ms|msecs?)\\b|milli"));
+            Pattern.compile("(\\b|time|stamp)(ns|nsecs?)\\b|nano"),
+            Pattern.compile("(\\b|time|stamp)(us|usecs?)\\b|micro"),
+            Pattern.compile("(\\b|time|stamp)(ms|msecs?)\\b|milli"));
 
     /** The {@code msec} of nginx is in seconds, despite its name. */
     private static final Pattern UNCLEAR_UNIT =
             Pattern.compile("^msec$|\\b(min|minutes?|hours?|days?|[kmg] ?i? ?b|[kmg]?bits?|(k|kilo|mega) ?bytes?)\\b");
+
+    /** The words of a log's other numbers. */
+    private static final Pattern NOT_A_SIZE =
+            Pattern.compile("\\b(time|latency|duration|status|code|id|[num]?s|[num]?secs?|seconds)\\b");
+
+    /** Returns whether a comment is a header: it has a short heading for the time, and at least two further ones. */
+    static boolean areNamedBy(final List<String> comment) {
+        final List<String> words = comment.stream().map(TraceColumns::words).toList();
+        return words.size() >= NAMES.size()
+                && words.stream().allMatch(heading -> heading.split(" ", -1).length <= 2)
+                && find(words, 0) >= 0;
+    }
 
     /**
      * Finds the columns by their headings. Three columns whose headings say nothing have the default order.
@@ -57,9 +69,18 @@ record TraceColumns(int time, int request, int response, int count, int timeDigi
                 throw error.apply("the header does not tell which column is the " + NAMES.get(role)
                         + ": name the columns time, request and response");
             }
-            if (UNCLEAR_UNIT.matcher(words.get(columns[role])).find()) {
-                throw error.apply("the column " + TraceParser.quote(header.get(columns[role]))
-                        + " must be in bytes, or in seconds, ms, us or ns as in time_ms: convert or rename it");
+            final String heading = words.get(columns[role]);
+            final String column = "the column " + TraceParser.quote(header.get(columns[role]));
+            if (role == 0 && header.get(columns[role]).contains("\uFFFD")) {
+                throw error.apply(column + " is not UTF-8, so its unit is unknown: name it as in time_us");
+            }
+            if (UNCLEAR_UNIT.matcher(heading).find()
+                    || (role > 0 && NOT_A_SIZE.matcher(heading).find())) {
+                throw error.apply(column
+                        + (role == 0
+                                ? " must be in seconds, ms, us or ns as in time_ms"
+                                : " must be the " + NAMES.get(role) + " size in bytes")
+                        + ": convert or rename it");
             }
         }
         final int unit = IntStream.range(0, TIME_UNITS.size())

@@ -24,7 +24,7 @@ import org.agrona.collections.IntArrayList;
 /**
  * Validates a CSV trace and converts it to the records that {@link ReplayTrace} maps. It streams, so its memory does not
  * depend on the length of the trace. A row has a time from any origin, and two lengths in bytes; see {@link TraceColumns}.
- * Blank rows and comments, which start with {@code #}, are skipped.
+ * Blank rows are skipped, and so are comments, which start with {@code #}, unless they name the columns.
  */
 public final class TraceParser {
     private static final int MAX_FIELD_CHARS = 4_096;
@@ -35,10 +35,10 @@ public final class TraceParser {
     private static final BigDecimal MAX_TIME_NS = BigDecimal.valueOf(4_000_000_000_000_000_000L);
 
     private static final int MAX_TIME_DECIMALS = 40;
-    private static final Pattern HEADING = Pattern.compile("|[^\\d]*\\p{L}.*", Pattern.DOTALL);
+    private static final Pattern HEADING = Pattern.compile("#?|[^\\d]*\\p{L}.*", Pattern.DOTALL);
 
     /** What a spreadsheet saves for a cell without a value, such as {@code #N/A} or {@code #DIV/0!}. */
-    private static final Pattern ERROR_CELL = Pattern.compile("#[\\p{Lu}/0#]+[!?]?");
+    private static final Pattern ERROR_CELL = Pattern.compile("#[\\p{Lu}#\u00a1\u00bf][^\\p{Ll}\\s]*");
 
     /** Excludes {@code 4.000}, whose point may separate thousands. */
     private static final Pattern ZERO_FRACTION = Pattern.compile("[.](0{1,2}|0{4,})$");
@@ -132,13 +132,30 @@ public final class TraceParser {
         while (count > 0 && fields[count - 1].isBlank()) {
             count--;
         }
-        if (count == 0
-                || (fields[0].startsWith("#")
-                        && !(count > 1 && ERROR_CELL.matcher(fields[0]).matches()))) {
+        if (count > 0 && fields[0].startsWith("PK\3\4")) {
+            throw error("this is a workbook or a ZIP file: save the trace as CSV");
+        }
+        for (final String field : fields) {
+            if (field.indexOf('\n') >= 0) {
+                throw error("a quote is not closed in this line");
+            }
+        }
+        if (count == 0) {
             return;
         }
-        if (rowCount == 0 && !hasHeader && Stream.of(fields).allMatch(HEADING.asMatchPredicate())) {
-            onHeader(List.of(fields).subList(0, count));
+        final boolean startsWithError =
+                count > 1 && ERROR_CELL.matcher(fields[0]).matches();
+        final boolean isHeader = rowCount == 0
+                && !hasHeader
+                && !startsWithError
+                && Stream.of(fields).allMatch(HEADING.asMatchPredicate());
+        final List<String> row = List.of(fields).subList(0, count);
+        if (fields[0].startsWith("#") && !startsWithError) {
+            if (isHeader && TraceColumns.areNamedBy(row)) { // as NumPy writes it
+                columns = TraceColumns.of(row, this::error);
+            }
+        } else if (isHeader) {
+            onHeader(row);
         } else if (count > columns.count()
                 || fields.length <= Math.max(columns.time(), Math.max(columns.request(), columns.response()))) {
             throw error("expected the " + columns.count() + " fields "

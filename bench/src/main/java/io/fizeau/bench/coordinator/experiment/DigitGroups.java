@@ -25,11 +25,30 @@ public final class DigitGroups {
                 final String number = groups.substring(0, end);
                 final long value = Long.parseLong(number.replace(",", ""));
                 if (Long.bitCount(value) == 1 || number.matches("\\d+,0.*")) {
-                    throw TransportException.badRequest(name + ": " + number + " is ambiguous: write " + value
-                            + " for one value, or \"" + number.replaceAll(",0{0,2}", ", ") + "\" for a list");
+                    throw ambiguous(
+                            name, number, list.substring(matcher.start() + end).replaceFirst("(?s)\\P{Alpha}.*", ""));
                 }
             }
         }
         return list;
+    }
+
+    /**
+     * Checks an element of a YAML list, in which a comma is more likely to separate thousands, and returns it.
+     *
+     * @throws TransportException if it is a number with groups.
+     */
+    static String requireNoneInElement(final String name, final String element) {
+        final Matcher matcher = NUMBER.matcher(element);
+        if (matcher.lookingAt()) {
+            throw ambiguous(name, matcher.group(1), element.substring(matcher.end(1)));
+        }
+        return element;
+    }
+
+    private static TransportException ambiguous(final String name, final String number, final String unit) {
+        return TransportException.badRequest(
+                name + ": " + number + unit + " is ambiguous: write " + number.replace(",", "") + unit
+                        + " for one value, or \"" + number.replaceAll(",0{0,2}", ", ") + unit + "\" for a list");
     }
 }

@@ -237,6 +237,9 @@ public final class YamlFile {
         final List<String> texts = new ArrayList<>();
         for (final Node element : isList ? elements(node) : List.of(node)) {
             final String text = text(key, element);
+            if (isSplit && node instanceof SequenceNode) {
+                validated(Map.of(key, element), key, () -> DigitGroups.requireNoneInElement(key, text));
+            }
             for (final String part : isSplit ? List.of(text.split(",", -1)) : List.of(text)) {
                 texts.add(resolveIfPath(part.strip(), type));
             }

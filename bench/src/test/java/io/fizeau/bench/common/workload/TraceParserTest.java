@@ -42,6 +42,9 @@ class TraceParserTest {
                 "Time (\u00b5s),request,response\r0,180,4096\r250000,212,96\r",
                 "timeMs,in,out\n1767225600000,180,4096\n1767225600250,212,96\n",
                 "time,bytes_sent,request_length\n0,4096,180\n0.25,96,212\n",
+                "# time_us,response,request\n0,4096,180\n250000,96,212\n",
+                "#,timems,request,response\n1,0,180,4096\n2,250,212,96\n",
+                "# the time is in ms or not, sorted, no gaps\n0,180,4096\n#0.1,1,1\n0.25,212,96\n",
                 "# a; b; c; \"d\n0, 180, 4096\n#x\n0.25, 212, 96"
             })
     void shouldReadTheCleanFilesTraceFromWhatOtherProgramsSave(String text) throws IOException {
@@ -103,6 +106,12 @@ class TraceParserTest {
                 "a,b,request;0,1,1;1,1,1 | t.csv:1: the header does not tell which column is the time",
                 "time,request,response_KiB;0,1,1;1,1,1 | t.csv:1: the column 'response_KiB' must be",
                 "msec,request,response;0,1,1;1,1,1 | t.csv:1: the column 'msec' must be",
+                "time,request,response,note;0,1,1,a;1,1,1,\"b;2,1,1,c | t.csv:3: a quote is not closed",
+                "0,1,1;#\u00a1VALOR!,1,1;1,1,1 | t.csv:2: the time '#",
+                "#N/A,#N/A,#N/A;0,1,1;1,1,1 | t.csv:1: the time '#N/A'",
+                "time,status,bytes;0,200,1;1,404,1 | t.csv:1: the column 'status' must be the request size",
+                "time,request_bytes,response_ms;0,1,1;1,1,1 | t.csv:1: the column 'response_ms' must be the response size",
+                "time (\uFFFDs),request,response;0,1,1;1,1,1 | is not UTF-8, so its unit is unknown",
                 "a,b,c | at least two rows"
             })
     void shouldNameTheLineOfAnError(String lines, String message) {

@@ -42,6 +42,12 @@ class TypedInputTest {
     }
 
     @Test
+    void shouldRefuseACommaInAnElementOfAListAndKeepTheUnit() throws IOException {
+        assertThat(file(ROUND_TRIP + "sizes:\n  - 48,500").error()).contains(":4: ", "write 48500 for one value");
+        assertThat(run("--suites=roundtrip", "--sizes=32,768k").error()).contains("write 32768k", "\"32, 768k\"");
+    }
+
+    @Test
     void shouldPlanOneRowForEachRate() {
         assertThat(run("--suites=openloop", "--rates=1.1k,1.1K,1100").plan())
                 .containsOnlyOnce("1.1k/s")
