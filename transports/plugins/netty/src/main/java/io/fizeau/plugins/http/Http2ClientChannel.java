@@ -56,6 +56,9 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
                 .frameListener(
                         config.decompresses() ? new DelegatingDecompressorFrameListener(connection, events, 0) : events)
                 .gracefulShutdownTimeoutMillis(0)
+                // This builder applies a server's limit of 200 resets, which a server that refuses streams would reach.
+                .decoderEnforceMaxRstFramesPerWindow(0, 0)
+                .encoderEnforceMaxRstFramesPerWindow(0, 0)
                 .build();
         this.headers = new DefaultHttp2Headers()
                 .method(config.head().method().asciiName())
@@ -188,7 +191,7 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
                 exchange.setAwaitsContent(exchange.awaitsContent() && !data.isReadable());
                 exchange.onContent(data);
                 if (isLast && exchange.awaitsContent()) {
-                    owner.onFailure(exchange, MALFORMED);
+                    owner.onFailure(exchange, MALFORMED + " with a content-length but no content");
                 } else if (isLast) {
                     owner.onResponse(exchange);
                 }

@@ -80,7 +80,7 @@ class Http2ClientIT {
         "503, status 503",
         "refuse, timeout after 2s with REFUSED_STREAM",
         "cancel, stream reset with CANCEL",
-        "empty200, malformed response",
+        "empty200, malformed response with a content-length but no content",
         "calm, GOAWAY with ENHANCE_YOUR_CALM",
         "short, malformed response",
         "hang, timeout after 2s without a response"
@@ -112,6 +112,16 @@ class Http2ClientIT {
                 .containsOnlyKeys("requests", "reconnects", "receivedBytes", "firstByteNs", "unanswered")
                 .containsEntry("unanswered", 1L);
         assertThat(responseCount).hasValue(4);
+    }
+
+    @Test
+    void shouldAcceptHundredsOfRefusalsOnOneConnection() {
+        assertThat(Requests.send(
+                        2,
+                        "http://127.0.0.1:" + serve(Optional.empty()) + "/refuse-300",
+                        "http2=true&connections=1&requestTimeout=30s"))
+                .containsOnlyKeys("requests", "reconnects", "receivedBytes", "firstByteNs", "unanswered")
+                .containsEntry("unanswered", 300L);
     }
 
     @Test
@@ -173,6 +183,7 @@ class Http2ClientIT {
                                         .addLast(new Http2ConnectionHandlerBuilder()
                                                 .initialSettings(new Http2Settings().maxConcurrentStreams(MAX_STREAMS))
                                                 .frameListener(new Responder())
+                                                .encoderEnforceMaxRstFramesPerWindow(0, 0)
                                                 .build());
                                 channel.pipeline().addLast(new ChannelInboundHandlerAdapter() {
                                     @Override
@@ -204,7 +215,7 @@ class Http2ClientIT {
                 int padding,
                 boolean isLast) {
             action = headers.path().toString().substring(1);
-            if (id == LAST_STREAM_ID) {
+            if (id == LAST_STREAM_ID && !action.equals("refuse-300")) {
                 codec(context).goAway(context, id, 0, Unpooled.EMPTY_BUFFER, context.newPromise());
             }
             onDataRead(context, id, Unpooled.EMPTY_BUFFER, 0, isLast);
@@ -216,8 +227,8 @@ class Http2ClientIT {
                 case "hang" -> {}
                 case "refuse" -> reset(context, id, Http2Error.REFUSED_STREAM);
                 case "cancel" -> reset(context, id, Http2Error.CANCEL);
-                case "refuse-second" -> {
-                    if (id == 3) {
+                case "refuse-second", "refuse-300" -> {
+                    if (id >= 3 && id < 3 + 2 * (action.equals("refuse-300") ? 300 : 1)) {
                         reset(context, id, Http2Error.REFUSED_STREAM);
                     } else {
                         respond(context, id, new DefaultHttp2Headers().status("200"));
