@@ -87,6 +87,29 @@ public class Background {
         }
     }
 
+    /** The benchmark's own thread reloads an entry that expires by the clock. Only the new side's reload takes time. */
+    public static class Expiry extends Base {
+        @Param("6500") int reloadUs;
+        long expiryNs = System.nanoTime();
+
+        @Benchmark public void run() {
+            if (System.nanoTime() - expiryNs > 0) {
+                spin(Side.NEW ? 1000L * reloadUs : 0);
+                expiryNs = System.nanoTime() + 100_000_000;
+            }
+            spin(OPERATION_NS);
+        }
+    }
+
+    /** The new side's operation grows by 4% in each second. It has one iteration, which is not sliced. */
+    public static class SampledLeak extends Base {
+        long calls;
+
+        @Benchmark @BenchmarkMode(Mode.SampleTime) public void run() {
+            spin(OPERATION_NS + (Side.NEW ? calls++ / 250 : 0));
+        }
+    }
+
     /** The new side keeps more objects alive, which only the collector visits. */
     public static class Marking extends Base {
         @Param("2000000") int objects;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -81,6 +82,7 @@ public final class WarmUpMonitor implements InternalProfiler {
     private long measuredNs;
 
     private long invocationNs = Long.MAX_VALUE;
+    private Optional<IterationResult> lastWarmUp = Optional.empty();
 
     /** Creates the monitor of the fork with the given directory. Called by JMH. */
     public WarmUpMonitor(final String directory) throws IOException {
@@ -125,10 +127,11 @@ public final class WarmUpMonitor implements InternalProfiler {
         final boolean isLast = (isWarmUp ? ++warmUpCount : ++measuredCount) == iteration.getCount();
         if (windowNs >= MIN_WINDOW_NS || isLast) {
             if (isWarmUp) {
+                lastWarmUp = Optional.of(result);
                 endWarmUpWindow(iteration);
             } else {
                 invocationNs = Math.min(invocationNs, invocationNs(benchmark, result, durationNs));
-                endMeasuredWindow(isLast);
+                endMeasuredWindow(benchmark, result, isLast);
             }
             windowNs = 0;
             windowOperations = 0;
@@ -146,11 +149,12 @@ public final class WarmUpMonitor implements InternalProfiler {
     }
 
     /** The last iteration includes the trial's teardown, so its rate means nothing. */
-    private void endMeasuredWindow(final boolean isLast) {
+    private void endMeasuredWindow(
+            final BenchmarkParams benchmark, final IterationResult result, final boolean isLast) {
         measuredNs += windowNs;
         sampleBackground();
         if (isLast) {
-            write();
+            write(benchmark, result);
         } else {
             measurement.addWindow(windowOperations, windowNs, 0);
         }
@@ -196,7 +200,20 @@ public final class WarmUpMonitor implements InternalProfiler {
         }
     }
 
-    private void write() {
+    /** A single iteration has no trend, but may be slower than the warm-up's last one. That it is faster says nothing. */
+    private double drift(final BenchmarkParams benchmark, final IterationResult result) {
+        if (measuredCount > 1
+                || lastWarmUp.isEmpty()
+                || benchmark.getWarmup().getBatchSize()
+                        != benchmark.getMeasurement().getBatchSize()) {
+            return measurement.drift();
+        }
+        final double factor = result.getPrimaryResult().getScore()
+                / lastWarmUp.get().getPrimaryResult().getScore();
+        return Math.min(1, benchmark.getMode() == Mode.Throughput ? factor : 1 / factor);
+    }
+
+    private void write(final BenchmarkParams benchmark, final IterationResult result) {
         final Properties values = new Properties();
         values.setProperty(ITERATIONS, Integer.toString(warmUpCount));
         values.setProperty(TIMED_OUT, limitNs > 0 && !warmUp.isSettled() ? "1" : "0");
@@ -206,7 +223,7 @@ public final class WarmUpMonitor implements InternalProfiler {
         values.setProperty(THROTTLED, Double.toString(throttling.fraction()));
         background.ifPresent(
                 cpu -> values.setProperty(BACKGROUND, Double.toString((double) cpu.totalNs() / measuredNs)));
-        values.setProperty(DRIFT, Double.toString(measurement.drift()));
+        values.setProperty(DRIFT, Double.toString(drift(benchmark, result)));
         values.setProperty(RESIDENT_BYTES, peakResidentBytes > 0 ? Long.toString(peakResidentBytes) : "");
         values.setProperty(INVOCATION_NS, Long.toString(invocationNs));
         try (compilers) {

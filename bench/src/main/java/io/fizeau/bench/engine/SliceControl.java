@@ -14,8 +14,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
@@ -31,6 +33,11 @@ import org.openjdk.jmh.results.RunResult;
 final class SliceControl {
     /** The tolerated factor between the two methods, on average. Each attempt must show half of it, in the same direction. */
     private static final double TOLERANCE = 1.1;
+
+    /** The tolerance for the ratio of two variants that differ, because a few points can decide a gate. */
+    private static final double TOLERANCE_OF_A_CHANGE = 1.03;
+
+    private static final String SCORE = "the score";
 
     private static final int MIN_ATTEMPTS = 2;
 
@@ -89,7 +96,7 @@ final class SliceControl {
         final String distortion =
                 WorkloadLabel.isRequest(sliced.keySet().iterator().next().params())
                         ? excludeDistortion(ServerGains.of(sliced, lone))
-                        : confirmDistortion(factors(sliced, lone));
+                        : confirmDistortion(factors(sliced, lone), changes(sliced, lone));
         if (suspects.isEmpty()) {
             restart(); // the scenario has a further group if memory is short
         }
@@ -151,10 +158,11 @@ final class SliceControl {
     }
 
     /** Clears the suspects that an attempt contradicts. Returns the distortion once the attempts have confirmed another. */
-    private String confirmDistortion(final Map<String, Double> factors) {
+    private String confirmDistortion(final Map<String, Double> factors, final Set<String> changes) {
         addAttempt(factors);
-        final double limit = Math.log(TOLERANCE);
-        suspects.values().removeIf(values -> {
+        suspects.entrySet().removeIf(suspect -> {
+            final List<Double> values = suspect.getValue();
+            final double limit = Math.log(changes.contains(suspect.getKey()) ? TOLERANCE_OF_A_CHANGE : TOLERANCE);
             final double mean = Math.log(estimate(values).ratio());
             return Math.abs(mean) <= limit
                     || values.stream().anyMatch(value -> Math.signum(mean) * Math.log(value) <= limit / 2);
@@ -183,12 +191,34 @@ final class SliceControl {
                 final double factor = factor(score, loneScores.getOrDefault(label, score));
                 factors.put(label + " of " + row.name(), factor);
                 factors.put(
-                        label + " of " + row.name() + " relative to " + first.name(),
+                        ratioName(label, row, first),
                         factor / factors.getOrDefault(label + " of " + first.name(), Double.NaN));
             });
         });
         factors.values().removeIf(factor -> !(factor > 0 && Double.isFinite(factor)));
         return factors;
+    }
+
+    private static String ratioName(final String label, final PlannedRow row, final PlannedRow first) {
+        return label + " of " + row.name() + " relative to " + first.name();
+    }
+
+    /** Returns the names of the ratios between variants that exceed the noise of lone forks, or half of it in slices. */
+    private static Set<String> changes(
+            final Map<PlannedRow, ForkOutcome> sliced, final Map<PlannedRow, ForkOutcome> lone) {
+        final PlannedRow first = sliced.keySet().iterator().next();
+        return sliced.keySet().stream()
+                .filter(row -> !row.variant().equals(first.variant()))
+                .filter(row -> logDifference(sliced, row, first) > Math.log(TOLERANCE) / 2
+                        || logDifference(lone, row, first) > Math.log(TOLERANCE))
+                .map(row -> ratioName(SCORE, row, first))
+                .collect(Collectors.toSet());
+    }
+
+    private static double logDifference(
+            final Map<PlannedRow, ForkOutcome> forks, final PlannedRow row, final PlannedRow first) {
+        return Math.abs(Math.log(scores(Objects.requireNonNull(forks.get(row))).getOrDefault(SCORE, Double.NaN)
+                / scores(Objects.requireNonNull(forks.get(first))).getOrDefault(SCORE, Double.NaN)));
     }
 
     private static double factor(final double sliced, final double lone) {
@@ -211,7 +241,7 @@ final class SliceControl {
                     ? result.getSecondaryResults().getOrDefault(CLOSED_LOOP_LATENCY, result.getPrimaryResult())
                     : result.getPrimaryResult();
             scores.put(
-                    "the score",
+                    SCORE,
                     result.getParams().getMode() == Mode.SampleTime
                             ? primary.getStatistics().getPercentile(50)
                             : primary.getScore());

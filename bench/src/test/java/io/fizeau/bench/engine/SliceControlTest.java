@@ -24,6 +24,7 @@ class SliceControlTest {
         "0.01, 1, 0, 0.02",
         "0.05, 1, 0, 0.02",
         "0.15, 1, 0, 0.02",
+        "0.01, 1.065, 0.9, 1",
         "0.01, 1.15, 0.9, 1",
         "0.05, 1.25, 0.9, 1",
         "0.15, 1.7, 0.9, 1"
@@ -98,7 +99,8 @@ class SliceControlTest {
     private Map<PlannedRow, ForkOutcome> outcomes(double... times) {
         Map<PlannedRow, ForkOutcome> outcomes = new LinkedHashMap<>();
         for (double time : times) {
-            PlannedRow row = new PlannedRow("x.B.b", Map.of(), "side" + outcomes.size(), "", 1);
+            String side = "side" + outcomes.size();
+            PlannedRow row = new PlannedRow("x.B.b", Map.of("variant", side), side, "", 1);
             forks.timeNs = any -> 100 * time;
             outcomes.put(row, forks.run(row, 0, 0));
         }

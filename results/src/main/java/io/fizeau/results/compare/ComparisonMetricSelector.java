@@ -215,7 +215,10 @@ final class ComparisonMetricSelector {
                     && counters.stream()
                             .flatMap(ComparisonMetricSelector::spellings)
                             .noneMatch(id::equals)) {
-                allErrors.add("metric " + id + ": no compared row has it; known metrics: " + knownMetrics());
+                allErrors.add("metric " + id
+                        + (pairings.isEmpty()
+                                ? ": no row has it; 'show --format csv' lists the metrics"
+                                : ": no compared row has it; known metrics: " + knownMetrics()));
             }
         }
         return allErrors;

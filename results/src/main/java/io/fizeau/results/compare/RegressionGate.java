@@ -208,7 +208,8 @@ public final class RegressionGate {
             return comparison.explanation();
         }
         if (comparison.leaks()) {
-            return comparison.changeInWords() + " so far, but it keeps falling behind within its forks, as with a leak";
+            return comparison.changeInWords()
+                    + " so far, but it keeps falling behind within its forks, as with a leak, which no --threshold accepts";
         }
         if (comparison.lacksSteadyState()) {
             return comparison.changeInWords() + ", and a side has no steady state: lengthen the warm-up";

@@ -24,6 +24,9 @@ public record Steadiness(RatioEstimate slowdown, boolean hasOwnDrift, boolean is
 
     private static final double MIN_SLOWDOWN = 1.01;
 
+    /** A smaller trend counts if the candidate is slower too, with the evidence that otherwise an equal one needs. */
+    private static final double MIN_SLOWDOWN_IF_SLOWER = 1.002;
+
     // Two-sided levels. A suspicion only costs rounds, but each row of unchanged code could block or end the whole gate
     // by chance.
     private static final double SUSPECTED_P_VALUE = 0.3;
@@ -77,6 +80,7 @@ public record Steadiness(RatioEstimate slowdown, boolean hasOwnDrift, boolean is
      */
     boolean isSlowdownSuspected(final boolean isSlower) {
         return hasSlowdown(SUSPECTED_P_VALUE)
+                || (isSlower && hasMildSlowdown(Verdict.SIGNIFICANCE))
                 || (isSlower
                         && slowdown.candidateCount() < MAX_EXCLUDING_ROUNDS
                         && slowdown.high() > EXCLUDED_SLOWDOWN);
@@ -84,12 +88,18 @@ public record Steadiness(RatioEstimate slowdown, boolean hasOwnDrift, boolean is
 
     /** Returns whether the candidate keeps getting slower. Unchanged code is rarely slower too, so that needs less evidence. */
     boolean isSlowdownShown(final boolean isSlower) {
-        return hasSlowdown(isSlower ? Verdict.SIGNIFICANCE : SHOWN_P_VALUE);
+        return isSlower
+                ? hasSlowdown(Verdict.SIGNIFICANCE) || hasMildSlowdown(SHOWN_P_VALUE)
+                : hasSlowdown(SHOWN_P_VALUE);
     }
 
     /** Returns whether more rounds would not change that. */
     boolean isSlowdownCertain() {
         return hasSlowdown(CERTAIN_P_VALUE);
+    }
+
+    private boolean hasMildSlowdown(final double level) {
+        return slowdown.ratio() > MIN_SLOWDOWN_IF_SLOWER && slowdown.pValue() < level;
     }
 
     private boolean hasSlowdown(final double level) {

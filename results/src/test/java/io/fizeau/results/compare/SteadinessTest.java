@@ -67,6 +67,18 @@ class SteadinessTest {
         assertThat(gate(run).lines().toString().contains("as with a leak")).isEqualTo(step > 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, PASSED", "0.003, UNDECIDED"})
+    void shouldFindASlowLeakOnAQuietHost(double step, GateOutcome expected) {
+        RunFolderBuilder run = newRun();
+        for (int round = 0; round < Verdict.MIN_ROUNDS; round++) {
+            fork(run, round, "base", iterations(3, 0.0003, i -> 1), "{}");
+            fork(run, round, "candidate", iterations(3, 0.0003, i -> 1.02 + step * i), "{}");
+        }
+
+        assertThat(gate(run).outcome()).isEqualTo(expected);
+    }
+
     /** A leak of 2.5% per second, with the noise that its trend has on a shared host. The gate stops by its own rule. */
     @ParameterizedTest
     @CsvSource({"1.07, 0.012, 0, 0", "1.05, 0, 38, 40", "1, 0, 39, 40"})

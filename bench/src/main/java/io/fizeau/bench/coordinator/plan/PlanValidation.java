@@ -436,7 +436,13 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                         measuredValues)
                 .orElseThrow(() -> new ExperimentException(
                         "baseline",
-                        "--baseline " + requestedBaseline + " is not measured in this run"
+                        "--baseline " + requestedBaseline
+                                + (measuredValues.stream()
+                                                        .filter(value -> value.startsWith(requestedBaseline + '?'))
+                                                        .count()
+                                                > 1
+                                        ? " matches several rows"
+                                        : " is not measured in this run")
                                 + (measuredValues.isEmpty()
                                         ? ""
                                         : ": select one of " + String.join(", ", measuredValues))));

@@ -486,7 +486,8 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
                 .toList();
         final String reason = lines.stream()
                 .filter(line -> (line.startsWith("[ERROR] ") && !line.contains("COMPILATION ERROR"))
-                        || line.contains(": error: "))
+                        || line.contains(": error: ")
+                        || line.startsWith("error: "))
                 .findFirst()
                 .or(() -> gradleCause(lines))
                 .orElse(lines.isEmpty() ? "the build failed" : lines.get(lines.size() - 1))

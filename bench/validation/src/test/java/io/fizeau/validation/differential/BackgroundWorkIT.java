@@ -31,7 +31,9 @@ class BackgroundWorkIT extends DifferentialCases {
                 "timer", () -> checkRatio("Timer"),
                 "zgc", () -> checkRatio("Marking"),
                 "g1", () -> checkRatio("Refinement"),
-                "leak", () -> checkLeak("Leak"),
+                "expiry", () -> checkRatio("Expiry"),
+                "leak", () -> checkLeak("[.]Leak"),
+                "sampled-leak", () -> checkLeak("SampledLeak"),
                 "ordinary", this::checkOrdinary);
     }
 
@@ -44,7 +46,7 @@ class BackgroundWorkIT extends DifferentialCases {
                         "Timer -p percent=%d -p periodMs=%d".formatted(random.nextInt(2, 16), random.nextInt(10, 250)));
             case 3 -> checkRatio("Marking -p objects=" + random.nextInt(200_000, 4_000_000));
             case 4 -> checkRatio("Refinement -p slots=" + (int) logUniform(random, 1e4, 8e6));
-            default -> checkLeak("Leak -p percent=" + Math.round(logUniform(random, 2, 20)));
+            default -> checkLeak("[.]Leak -p percent=" + Math.round(logUniform(random, 2, 20)));
         }
     }
 
