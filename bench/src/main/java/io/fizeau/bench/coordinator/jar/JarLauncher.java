@@ -23,11 +23,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.results.RunResult;
 
 /** Starts the forks of a {@link JarPlan}, each with the JMH of its variant. Used by one thread. */
 final class JarLauncher implements ForkLauncher {
@@ -37,8 +40,15 @@ final class JarLauncher implements ForkLauncher {
     /** A slice ends only after its last invocation, which must not be a large part of it. */
     private static final int MIN_INVOCATIONS_PER_SLICE = 20;
 
+    /** Rows whose lone forks differ by this factor may also differ in the time that they need to refill the caches in each slice. */
+    private static final double MIN_CHANGE = 1.05;
+
+    private static final Duration MIN_SLICE_OF_A_CHANGE = Duration.ofMillis(50);
+
     /** The slowest invocation in the lone forks of each scenario. Its control runs before its slices. */
     private final Map<String, Long> invocationNsByScenario = new HashMap<>();
+
+    private final Map<String, DoubleSummaryStatistics> loneScoresByScenario = new HashMap<>();
 
     private final JarPlan plan;
     private final AgentWorkspace workspace;
@@ -66,6 +76,12 @@ final class JarLauncher implements ForkLauncher {
                 () -> {});
         invocationNsByScenario.merge(
                 row.scenarioLabel(), Long.parseLong(outcome.notes().getOrDefault(Notes.INVOCATION_NS, "0")), Math::max);
+        final RunResult result = outcome.result();
+        if (result != null) {
+            loneScoresByScenario
+                    .computeIfAbsent(row.scenarioLabel(), label -> new DoubleSummaryStatistics())
+                    .accept(result.getPrimaryResult().getScore());
+        }
         return outcome;
     }
 
@@ -118,8 +134,7 @@ final class JarLauncher implements ForkLauncher {
         final Path directory = newDirectory();
         final List<String> gate = List.of("-prof", SliceGate.class.getName() + ':' + directory);
         final Duration invocationTime = Duration.ofNanos(invocationNsByScenario.getOrDefault(row.scenarioLabel(), 0L));
-        final int sliceCount =
-                SliceTime.count(fork.measurement().time(), invocationTime.multipliedBy(MIN_INVOCATIONS_PER_SLICE));
+        final int sliceCount = SliceTime.count(fork.measurement().time(), shortestSlice(row, invocationTime));
         final Properties settings = settings(fork.sliced(sliceCount), directory, gate, List.of());
         settings.setProperty(JmhMain.SLICES_PER_ITERATION, Integer.toString(sliceCount));
         settings.setProperty(SliceGate.WARMS_UP_ALONE, Boolean.toString(!canShareWarmUp(fork)));
@@ -139,6 +154,14 @@ final class JarLauncher implements ForkLauncher {
                 timeout,
                 Duration.ZERO,
                 () -> 0);
+    }
+
+    private Duration shortestSlice(final PlannedRow row, final Duration invocationTime) {
+        final DoubleSummaryStatistics scores = loneScoresByScenario.get(row.scenarioLabel());
+        final boolean isChange = scores != null && scores.getMax() > MIN_CHANGE * scores.getMin();
+        return Collections.max(List.of(
+                isChange ? MIN_SLICE_OF_A_CHANGE : Duration.ZERO,
+                invocationTime.multipliedBy(MIN_INVOCATIONS_PER_SLICE)));
     }
 
     /** A fixed warm-up would get less CPU time than under JMH, and threads that lack a CPU would take other branches. */
