@@ -12,7 +12,7 @@ from ._results import _read_csv
 
 
 def query(sql: str, store: str | os.PathLike[str] | None = None) -> pd.DataFrame:
-    """Returns the result of a SELECT statement, as ``fizeau query`` does. The default store is that of ``fizeau export``.
+    """Returns the result of a SELECT statement, as ``fizeau query`` does, and with its default store.
 
     Raises ``FizeauError`` if there is no store, or if the statement is wrong.
     """
