@@ -360,7 +360,7 @@ class ArchitectureTest {
         "poll, ''",
         "settings, error host poll",
         "address, error",
-        "process, error settings address",
+        "process, error settings address host",
         "transport, error settings address process",
         "connection, settings address transport",
         "callback, error settings address transport connection memory",
