@@ -136,7 +136,7 @@ class UntrustedRunsIT {
             }
             default -> {
                 content.with(RunContent.MANIFEST, "[".repeat(100_000));
-                yield "is not JSON";
+                yield "exceeds a limit: JSON may have 64 levels";
             }
         };
         // The same name must not displace the good run.

@@ -10,6 +10,7 @@ import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.bench.server.ServerSettings;
+import io.fizeau.results.document.ShellCommand;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
@@ -61,7 +62,8 @@ class MultiHostIT {
 
             assertThat(run.exitStatus()).as(run.out()).isZero();
             Path folder = hosts.runFolder();
-            assertThat(run.out()).contains("show " + folder, "Report: " + folder, "network   client box1");
+            String quoted = ShellCommand.quoted(String.valueOf(folder.getParent())) + '/' + folder.getFileName();
+            assertThat(run.out()).contains("show " + quoted, "Report: " + folder, "network   client box1");
             JsonNode manifest =
                     new ObjectMapper().readTree(folder.resolve("manifest.json").toFile());
             assertThat(manifest.path("topology").asText()).isEqualTo("NETWORK");
