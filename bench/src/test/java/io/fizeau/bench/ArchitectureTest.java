@@ -229,6 +229,36 @@ class ArchitectureTest {
     }
 
     @Test
+    void shouldDecideTheTimesOfAForkInOnePlace() {
+        assertThat(callers(".*[.]ForkTiming.<init>")).containsExactly("ForkTiming", "TimingRules");
+        assertThat(callers(".*Suites?([$].*)?[.]times")).allMatch(name -> name.matches("TimingRules|.*Suites?"));
+        assertThat(callers(".*[.]PlannedTimes.isTooShort")).containsExactly("RowNotes", "ValidityRules");
+        assertThat(callers(".*OptionsBuilder.(warmup|measurement)Time"))
+                .as("the others set time slices, or measure no row")
+                .containsExactly("CdsTraining", "ClientWarmUp", "ForkRunner", "ForkTiming");
+    }
+
+    @Test
+    void shouldJudgeARateAndARowInOnePlace() {
+        assertThat(callers(".*[.]SloCheck.<init>")).containsExactly("SloCheck");
+        assertThat(callers(".*[.]Validity.<init>")).containsExactly("Validity");
+        noClasses()
+                .that()
+                .resideInAPackage("..coordinator.sweep")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("org.openjdk.jmh.results..*|.*[.](Saturation|OpenLoopMetrics|ForkMetrics|LinkLoad)")
+                .check(CLASSES);
+    }
+
+    @Test
+    void shouldChooseTheNotesInOnePlace() {
+        assertThat(callers(".*[.]Validity.findings"))
+                .as("the export writes all findings")
+                .containsExactly("RowNote", "RunRecords", "Validity");
+    }
+
+    @Test
     void shouldKeepTheSourcesIndependent() {
         assertThat(dependencies(COORDINATOR + "jar"))
                 .isNotEmpty()

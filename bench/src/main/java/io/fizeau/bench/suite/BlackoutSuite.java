@@ -3,6 +3,7 @@ package io.fizeau.bench.suite;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.Option;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The suite {@code blackout}. Immutable. */
 final class BlackoutSuite extends Suite {
@@ -58,8 +60,10 @@ final class BlackoutSuite extends Suite {
 
     /** With exponential backoff, a sender may resume only after the length of the blackout has passed again. */
     @Override
-    public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
-        return minLeadTime(path).plus(blackout(params)).multipliedBy(2);
+    public SuiteTimes times(
+            final NetworkPath path, final Map<String, String> params, final Optional<ConfiguredTransport> transport) {
+        return super.times(path, params, transport)
+                .withIteration(minLeadTime(path).plus(blackout(params)).multipliedBy(2));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.fizeau.bench.suite;
 
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.fork.fixture.IterationExtension;
-import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.LinkMeter;
 import io.fizeau.bench.fork.fixture.NetworkStreamTrial;
 import io.fizeau.bench.fork.load.CompetingTcpFlow;
@@ -30,7 +29,6 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
-import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;
 
@@ -127,9 +125,9 @@ public class CompetingBenchmark extends ClientServerBenchmark {
 
     /** Goes on until the share has converged, and publishes the metrics. */
     @TearDown(Level.Iteration)
-    public void endIteration(final BenchmarkParams params, final IterationParams iteration) {
+    public void endIteration(final IterationParams iteration) {
         if (iteration.getType() == IterationType.MEASUREMENT) {
-            checkTimes(params).or(this::converge).ifPresent(trial.fixture().notes()::add);
+            converge().ifPresent(trial.fixture().notes()::add);
         }
         trial.finish();
         final FlowShares.Progress period = shares.lastPeriod();
@@ -158,19 +156,6 @@ public class CompetingBenchmark extends ClientServerBenchmark {
     @TearDown(Level.Trial)
     public void close() {
         trial.close();
-    }
-
-    private Optional<ForkFinding> checkTimes(final BenchmarkParams params) {
-        final IterationTimes needed =
-                CompetingSuite.minTimes(trial.fixture().network().bulkFlow());
-        final IterationTimes actual = new IterationTimes(
-                duration(params.getWarmup()).multipliedBy(params.getWarmup().getCount()),
-                duration(params.getMeasurement()));
-        return actual.covers(needed) ? Optional.empty() : Optional.of(needed.tooShort());
-    }
-
-    private static Duration duration(final IterationParams iteration) {
-        return Duration.ofNanos(iteration.getTime().convertTo(TimeUnit.NANOSECONDS));
     }
 
     /** Goes on until the share has converged. Returns a finding if it is still moving. */

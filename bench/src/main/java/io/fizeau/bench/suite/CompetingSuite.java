@@ -51,20 +51,15 @@ final class CompetingSuite extends Suite {
                 .build());
     }
 
-    @Override
-    public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
-        return minTimes(BulkFlow.of(path, params));
-    }
-
     /** A share changes only at a loss or a probe, so that of a shorter measurement looks converged by mistake. */
-    static IterationTimes minTimes(final BulkFlow flow) {
-        final IterationTimes times = flow.competingTimes();
-        return new IterationTimes(times.warmUp(), times.measurement().dividedBy(2));
-    }
-
     @Override
-    public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
-        return BulkFlow.of(path, params).competingTimes();
+    public SuiteTimes times(
+            final NetworkPath path, final Map<String, String> params, final Optional<ConfiguredTransport> transport) {
+        final IterationTimes times = BulkFlow.of(path, params).competingTimes();
+        return SuiteTimes.ANY
+                .preferring(times)
+                .requiring(
+                        new IterationTimes(times.warmUp(), times.measurement().dividedBy(2)));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.fizeau.bench.suite;
 
-import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.recovery.LossPattern;
@@ -68,19 +67,15 @@ final class RecoverySuite extends Suite {
 
     /** An iteration ends after a number of losses, whatever its time is. */
     @Override
-    public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
-        return IterationTimes.ZERO;
-    }
-
-    @Override
-    public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
+    public SuiteTimes times(
+            final NetworkPath path, final Map<String, String> params, final Optional<ConfiguredTransport> transport) {
         final double intervalNs =
                 NS_PER_SECOND / OpenLoopParams.of(params).arrivals().ratePerSecond();
-        return path.roundTrip()
+        return SuiteTimes.ANY.withIteration(path.roundTrip()
                 .multipliedBy(ROUND_TRIPS_PER_LOSS)
                 .plusNanos((long) (MESSAGES_PER_LOSS * intervalNs))
                 .plus(TIMER_PER_LOSS)
-                .multipliedBy(LossRecoveryBenchmark.MIN_LOSSES + 1L);
+                .multipliedBy(LossRecoveryBenchmark.MIN_LOSSES + 1L));
     }
 
     @Override

@@ -40,12 +40,6 @@ import java.util.Set;
  */
 public class Suite {
 
-    /** The multiple of {@link #primingTime} that the timeouts of a fork allow for. */
-    public static final int MAX_PRIMING_FACTOR = 6;
-
-    /** The shortest fixed warm-up that priming precedes. */
-    public static final Duration MIN_PRIMED_WARM_UP = Duration.ofSeconds(10);
-
     private static final int WARM_UP_ROUND_TRIPS = 10;
     private static final int MEASURED_ROUND_TRIPS = 20;
 
@@ -147,24 +141,16 @@ public class Suite {
     }
 
     /**
-     * Returns the times that a row needs on its path. They lengthen those of a preset, but not those that the user sets.
+     * Returns what a row on its path asks of the times of its forks.
      *
+     * @param transport empty if the benchmark has none.
      * @implSpec the default covers slow start, and then some round trips.
      */
-    public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
+    public SuiteTimes times(
+            final NetworkPath path, final Map<String, String> params, final Optional<ConfiguredTransport> transport) {
         final Duration roundTrip = path.hasDelay() ? path.roundTrip() : Duration.ZERO;
-        return new IterationTimes(
-                roundTrip.multipliedBy(WARM_UP_ROUND_TRIPS), roundTrip.multipliedBy(MEASURED_ROUND_TRIPS));
-    }
-
-    /**
-     * Returns the shortest warm-up and measurement that ensure a row's steady state on its path, at most the {@link #pathTimes}.
-     * The plan counts the rows that have less.
-     *
-     * @implSpec a fork that has less must report {@link IterationTimes#tooShort}, unless it has evidence of its steady state.
-     */
-    public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
-        return IterationTimes.ZERO;
+        return SuiteTimes.ANY.preferring(new IterationTimes(
+                roundTrip.multipliedBy(WARM_UP_ROUND_TRIPS), roundTrip.multipliedBy(MEASURED_ROUND_TRIPS)));
     }
 
     /**
@@ -174,34 +160,6 @@ public class Suite {
      */
     public OptionalInt operationsPerInvocation(final NetworkPath path, final Map<String, String> params) {
         return OptionalInt.empty();
-    }
-
-    /** Returns the time that an iteration of a row is expected to need for its metrics, however short JMH's time is. */
-    public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
-        return Duration.ZERO;
-    }
-
-    /**
-     * Returns the length of an iteration in which a row's queues reach their steady state, and yield a precise mean. The planner
-     * raises a preset's time to it, if it is at most two minutes.
-     *
-     * @implSpec a shorter iteration must report {@link io.fizeau.results.metric.WarmUpMetrics#NEEDED_TIME}, which invalidates the row.
-     */
-    public Duration settlingTime(final Map<String, String> params) {
-        return Duration.ZERO;
-    }
-
-    /**
-     * Returns the typical time of the work by which a fork reaches its steady state before its adaptive warm-up, such as a number of
-     * handshakes.
-     */
-    public Duration primingTime(final ConfiguredTransport transport) {
-        return Duration.ZERO;
-    }
-
-    /** Returns whether priming precedes a warm-up. A short one skips it, if its adaptive part has a limit of zero. */
-    public static boolean isPrimed(final Duration fixedWarmUp, final Duration adaptiveLimit) {
-        return !adaptiveLimit.isZero() || fixedWarmUp.compareTo(MIN_PRIMED_WARM_UP) >= 0;
     }
 
     /** Returns the layers under test. A transport whose spec names none gets one row for each. */

@@ -237,18 +237,19 @@ public final class TransportSuites implements SuiteProvider {
             return descriptor().loop() == LoadModel.CLOSED ? requireReliable(transport) : Optional.empty();
         }
 
-        @Override
-        public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
-            return super.pathTimes(path, params).atLeast(minTimes(path));
-        }
-
         /** A loss delays the messages of about one RTT, and only every hundredth message lies beyond p99. */
         @Override
-        public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
-            final Duration time = path.roundTrip().multipliedBy(100L * IterationExtension.TAIL_EPISODES);
-            return path.hasRandomLoss() && !path.hasChangingRate()
-                    ? Collections.min(List.of(time, IterationExtension.limit(params)))
-                    : Duration.ZERO;
+        public SuiteTimes times(
+                final NetworkPath path,
+                final Map<String, String> params,
+                final Optional<ConfiguredTransport> transport) {
+            final Duration tailTime = path.roundTrip().multipliedBy(100L * IterationExtension.TAIL_EPISODES);
+            return super.times(path, params, transport)
+                    .preferring(minTimes(path))
+                    .withIteration(
+                            path.hasRandomLoss() && !path.hasChangingRate()
+                                    ? Collections.min(List.of(tailTime, IterationExtension.limit(params)))
+                                    : Duration.ZERO);
         }
     }
 
@@ -263,14 +264,16 @@ public final class TransportSuites implements SuiteProvider {
         }
 
         @Override
-        public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
-            return super.pathTimes(path, params)
-                    .atLeast(BackgroundTraffic.isSelected(params) ? path.backgroundTimes() : IterationTimes.ZERO);
-        }
-
-        @Override
-        public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
-            return BackgroundTraffic.isSelected(params) ? BackgroundTraffic.minTimes(path) : IterationTimes.ZERO;
+        public SuiteTimes times(
+                final NetworkPath path,
+                final Map<String, String> params,
+                final Optional<ConfiguredTransport> transport) {
+            final SuiteTimes times = super.times(path, params, transport);
+            // The queue of a bulk flow is steady once it has filled, and its delay repeats with each congestion epoch.
+            return BackgroundTraffic.isSelected(params)
+                    ? times.preferring(path.backgroundTimes())
+                            .requiring(new IterationTimes(path.backgroundTimes().warmUp(), path.epochTime(1, 1)))
+                    : times;
         }
 
         @Override
@@ -300,17 +303,19 @@ public final class TransportSuites implements SuiteProvider {
             return true;
         }
 
-        @Override
-        public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
-            return streamTimes(path, params);
-        }
-
         /** The client of a server that is not Fizeau's sends no bulk flow. */
         @Override
-        public IterationTimes minPathTimes(final NetworkPath path, final Map<String, String> params) {
-            return path.isFast() || WorkloadLabel.isRequest(params)
-                    ? IterationTimes.ZERO
-                    : new IterationTimes(BulkFlow.of(path, params).minRampUpTime(), Duration.ZERO);
+        public SuiteTimes times(
+                final NetworkPath path,
+                final Map<String, String> params,
+                final Optional<ConfiguredTransport> transport) {
+            return SuiteTimes.ANY
+                    .preferring(streamTimes(path, params))
+                    .requiring(
+                            path.isFast() || WorkloadLabel.isRequest(params)
+                                    ? IterationTimes.ZERO
+                                    : new IterationTimes(
+                                            BulkFlow.of(path, params).minRampUpTime(), Duration.ZERO));
         }
     }
 }

@@ -4,7 +4,6 @@ import io.fizeau.results.compare.RegressionGate;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Run;
@@ -58,6 +57,10 @@ public final class ExitStatus {
             output.accept("Exit status " + FAILED + ": " + failure.get() + '.');
             return FAILED;
         }
+        if (run.manifest().complete() && run.manifest().sweep().isPresent() && !isValid(run)) {
+            output.accept("Exit status " + INVALID + ": a transport has no valid rate.");
+            return INVALID;
+        }
         return evaluation.checks().strict() && !isValid(run) ? INVALID : OK;
     }
 
@@ -89,13 +92,16 @@ public final class ExitStatus {
         };
     }
 
-    /** A sweep ends at failing rates by design, so its failed forks count only if they saw a violation. */
+    /** A sweep ends at failing rates by design, so its failed forks count only if a transport violated its guarantees. */
     private static Optional<String> failure(final Manifest manifest) {
-        if (manifest.forks().stream().anyMatch(ForkEntry::hasViolation)) {
+        final List<ForkFinding> violations = manifest.forks().stream()
+                .flatMap(fork -> fork.findings().stream())
+                .filter(finding ->
+                        finding.violates() && !(manifest.sweep().isPresent() && finding.reportsFailedRequests()))
+                .toList();
+        if (!violations.isEmpty()) {
             return Optional.of(
-                    manifest.forks().stream()
-                                    .flatMap(fork -> fork.findings().stream())
-                                    .anyMatch(ForkFinding::reportsFailedRequests)
+                    violations.stream().anyMatch(ForkFinding::reportsFailedRequests)
                             ? "requests failed"
                             : "a transport or protocol violated its guarantees");
         }

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class OpenLoopMetrics {
     /** The minimum fraction of the scheduled messages that a transport must accept to sustain the offered rate. */
-    public static final double MIN_ACCEPTED_FRACTION = 0.995;
+    static final double MIN_ACCEPTED_FRACTION = 0.995;
 
     /** The maximum p99 schedule lag, as a fraction of the response time. */
-    public static final double MAX_SCHEDULE_LAG_FRACTION = 0.10;
+    private static final double MAX_SCHEDULE_LAG_FRACTION = 0.10;
 
     /** Schedule lag below this value is about the cost of one poll and is ignored. */
     public static final double NEGLIGIBLE_SCHEDULE_LAG_NS = 10_000;
@@ -68,7 +68,7 @@ public final class OpenLoopMetrics {
     }
 
     /** Returns the measured time, including an extension that JMH does not time; NaN without message counters. */
-    static double measuredMs(final ForkResult fork) {
+    public static double measuredMs(final ForkResult fork) {
         final double sentCount = acceptedInTimeFraction(fork) * count(fork, "scheduled");
         return TimeUnit.SECONDS.toMillis(1) * sentCount / ForkMetrics.throughputPerSecond(fork);
     }

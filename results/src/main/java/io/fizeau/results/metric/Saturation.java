@@ -2,6 +2,7 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.Samples;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import java.util.List;
@@ -44,6 +45,20 @@ public final class Saturation {
     public static boolean isHeldBack(final ForkResult fork) {
         return hasQueue(fork, Metrics.STANDING_QUEUE)
                 && fork.secondary(Metrics.BLOCKING_QUEUE.id()).isPresent();
+    }
+
+    /** Returns whether the fork is saturated, or the server's queue grew, or the server shed requests. */
+    public static boolean isOverloaded(final ForkResult fork) {
+        return isLatencyUnbounded(fork) || ForkMetrics.secondary(fork, Metrics.UNANSWERED.id()) > MAX_OVERFLOW;
+    }
+
+    /** Returns whether the fork ended in a pause, or a tenth of its messages were delayed for a tenth of its time. */
+    public static boolean hasLongPause(final ForkResult fork) {
+        final Samples responsesNs = fork.latencies().samples("response");
+        return OpenLoopMetrics.acceptedInTimeFraction(fork) < OpenLoopMetrics.MIN_ACCEPTED_FRACTION
+                || (responsesNs.count() > 0
+                        && responsesNs.percentile(90) - responsesNs.percentile(1)
+                                > 1e6 * OpenLoopMetrics.measuredMs(fork) / 10);
     }
 
     /** Returns whether a longer fork would have higher latencies, because a queue that cannot drop was growing. */

@@ -24,6 +24,9 @@ public final class WarmUpMetrics {
     /** The seconds that an iteration would have needed for the steady state of its queues; absent if it had them. */
     public static final String NEEDED_TIME = "warmup:neededTime";
 
+    /** The fraction of a stream's iterations in which it filled its link, which ends its ramp-up. */
+    public static final String LINK_FULL = "warmup:linkFull";
+
     private static final double MAX_JIT_FRACTION = 0.05;
 
     /** Busier compilers have a backlog. The score then moves in steps, and a short measurement may lie between two. */

@@ -188,6 +188,9 @@ public final class Notes {
     /** Marks a fork that ran neither the replaced library that the user named, nor any other that differs. */
     public static final Note UNUSED_LIBRARY = new Note("unusedLibrary");
 
+    /** The {@link PlannedTimes} of a suite's fork. */
+    public static final Note TIMES = new Note("times");
+
     /** The outcome of a sweep's step. */
     public static final Note SWEEP_OUTCOME = new Note("sweep");
 

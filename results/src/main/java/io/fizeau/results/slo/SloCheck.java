@@ -4,32 +4,39 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
+import io.fizeau.results.metric.Uncertainty;
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.validity.Finding;
-import io.fizeau.results.validity.FindingCategory;
-import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The verdict on one row. A percentile from p90 on meets or fails its limit only if its whole confidence interval does.
- * For anything else, all forks must agree. Immutable.
+ * Whether a row sustained its rate within latency limits: the one judge of {@code run --slo} and of a sweep. A percentile from
+ * p90 on meets or fails its limit only if its whole confidence interval does. For anything else, all forks must agree. Immutable.
  *
  * @param reason a few words; empty if the requirements are met.
  */
-public record SloCheck(SloVerdict verdict, String reason) {
-    private static final SloCheck MET = new SloCheck(SloVerdict.MEETS, "");
+public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
+    private static final SloCheck MET = new SloCheck(SloVerdict.MEETS, "", SloCause.OTHER);
+
+    /** A shorter measurement cannot tell a single pause from recurring ones whose backlog never drains. */
+    private static final double MIN_MS_WITH_PAUSE = 4_000;
+
+    /** The replayed part of a trace stands for its rate only if it offers this fraction of it. */
+    private static final double MIN_OFFERED_FRACTION = 0.9;
 
     /** Checks a row against latency limits, and its transport against the labels of the required guarantees. */
     public static SloCheck of(
@@ -48,24 +55,30 @@ public record SloCheck(SloVerdict verdict, String reason) {
             return fails("does not guarantee " + String.join(", ", missingGuarantees));
         }
         if (evaluation.run().manifest().lacksRounds()) {
-            return undecided("the run is incomplete");
+            return undecided("the run is incomplete", SloCause.OTHER);
         }
-        final Validity validity = evaluation.validity(member);
-        final SloCheck check = ofRow(member.row(), limits);
-        // A missed rate or lost messages invalidate a row's latencies, but they are a result of the transport.
-        final Optional<Finding> invalidReason = validity.filter(
-                        kind -> check.verdict != SloVerdict.FAILS || kind.category() != FindingCategory.DELIVERY)
-                .firstReason();
-        return invalidReason
-                .map(finding -> undecided("invalid: " + finding.label()))
+        final SloCheck check = member.row().forks().size() < 2
+                ? undecided("fewer than two forks", SloCause.SHORT_MEASUREMENT)
+                : provisional(evaluation.run(), member.row(), limits);
+        return evaluation
+                .validity(member)
+                .ofVerdict(check.hasFailure())
+                .firstReason()
+                .map(finding -> undecided("invalid: " + finding.label(), SloCause.OTHER))
                 .orElse(check);
     }
 
-    private static SloCheck ofRow(final Row row, final List<SloLimit> limits) {
-        if (row.forks().size() < 2) {
-            return undecided("fewer than two forks");
-        }
-        final List<SloCheck> checks = new ArrayList<>(List.of(ofForks(row.forks(), SloCheck::ofDelivery)));
+    /**
+     * Checks what the forks of a row have measured, even if it is a single one. The verdict holds only if the row is valid.
+     *
+     * @param limits without any, the row only has to sustain its rate.
+     */
+    public static SloCheck provisional(final Run run, final Row row, final List<SloLimit> limits) {
+        final boolean mayLose = limits.isEmpty()
+                && run.transport(row.key())
+                        .filter(transport -> transport.guarantees().contains("reliable"))
+                        .isEmpty();
+        final List<SloCheck> checks = new ArrayList<>(List.of(ofForks(row.forks(), fork -> ofDelivery(fork, mayLose))));
         for (final SloLimit limit : limits) {
             checks.add(ofPercentile(row, limit.name(), limit.limitNs()));
             // A lower percentile can show a failure where the limited one is uncertain.
@@ -75,9 +88,23 @@ public record SloCheck(SloVerdict verdict, String reason) {
                         .ifPresent(checks::add);
             }
         }
+        checks.add(ofCoverage(row));
         return first(checks, SloVerdict.FAILS)
                 .or(() -> first(checks, SloVerdict.UNDECIDED))
                 .orElse(MET);
+    }
+
+    /** Returns whether the row fails, or some of its forks did not deliver its messages. */
+    public boolean hasFailure() {
+        return verdict == SloVerdict.FAILS || cause == SloCause.SATURATION || cause == SloCause.LOSS;
+    }
+
+    /** Returns the reasons of some forks as one, which says how many they are; empty if there is none. */
+    public static String countReasons(final List<String> reasons, final int forkCount) {
+        final String text = String.join(" or ", reasons.stream().distinct().toList());
+        return reasons.isEmpty() || forkCount == 1
+                ? text
+                : text + " in " + reasons.size() + " of " + forkCount + " forks";
     }
 
     private static Optional<SloCheck> first(final List<SloCheck> checks, final SloVerdict verdict) {
@@ -92,60 +119,100 @@ public record SloCheck(SloVerdict verdict, String reason) {
         if (failures.isEmpty()) {
             return first(checks, SloVerdict.UNDECIDED).orElse(MET);
         }
-        final String reasons = String.join(
-                " or ", failures.stream().map(SloCheck::reason).distinct().toList());
-        return failures.size() == checks.size()
-                ? fails(reasons)
-                : undecided(reasons + " in " + failures.size() + " of " + checks.size() + " forks");
+        return new SloCheck(
+                failures.size() == checks.size() ? SloVerdict.FAILS : SloVerdict.UNDECIDED,
+                countReasons(failures.stream().map(SloCheck::reason).toList(), checks.size()),
+                failures.get(0).cause);
     }
 
-    private static SloCheck ofDelivery(final ForkResult fork) {
-        if (Saturation.isSaturated(fork)) {
-            return fails("saturated");
+    private static SloCheck ofDelivery(final ForkResult fork, final boolean mayLose) {
+        if (fork.entry().findings().stream().anyMatch(ForkFinding::reportsFailedRequests)) {
+            return new SloCheck(SloVerdict.FAILS, "requests failed", SloCause.SATURATION);
+        }
+        if (Saturation.isOverloaded(fork)) {
+            return LinkLoad.of(fork).isRelayLimited()
+                    ? new SloCheck(SloVerdict.FAILS, "the link emulator was too slow", SloCause.EMULATOR)
+                    : new SloCheck(SloVerdict.FAILS, "saturated", SloCause.SATURATION);
         }
         if (!fork.entry().ok()) {
-            return undecided("a fork failed");
+            return undecided("a fork failed", SloCause.FAILED_FORK);
         }
-        if (OpenLoopMetrics.missingCount(fork) > 0 || ForkMetrics.count(fork, ForkMetrics.LOST) > 0) {
-            return fails("messages missing");
-        }
-        return MET;
+        final boolean hasLoss = OpenLoopMetrics.missingCount(fork) > 0 || ForkMetrics.count(fork, ForkMetrics.LOST) > 0;
+        return hasLoss && !mayLose ? new SloCheck(SloVerdict.FAILS, "messages missing", SloCause.LOSS) : MET;
     }
 
+    /** Checks that the measurement of an open loop stands for its rate. */
+    private static SloCheck ofCoverage(final Row row) {
+        if (RowMetrics.value(row, Metrics.REPLAY_FRACTION).isPresent()
+                && RowMetrics.value(row, Metrics.SEND_RATE).value()
+                        < MIN_OFFERED_FRACTION * row.key().number("rate")) {
+            return undecided("the replayed start of the trace is below its mean rate", SloCause.SHORT_MEASUREMENT);
+        }
+        final List<ForkResult> forks = row.successfulForks();
+        return forks.stream().mapToDouble(OpenLoopMetrics::measuredMs).sum() < MIN_MS_WITH_PAUSE
+                        && forks.stream().anyMatch(Saturation::hasLongPause)
+                ? undecided("a pause left a backlog", SloCause.SHORT_MEASUREMENT)
+                : MET;
+    }
+
+    /** A bias only raises a latency, so it cannot put a met limit in doubt. Host stalls are part of the machine under test. */
     private static SloCheck ofPercentile(final Row row, final String name, final long limitNs) {
         final RowMetric metric = RowMetrics.read(row, Metrics.percentile(name));
         final List<ForkResult> forks = row.successfulForks();
         final MetricValue value = MetricValue.of(metric, forks);
-        // If every message was within the limit, neither stalls nor a small sample put that in doubt.
+        // If every message was within the limit, a small sample does not put that in doubt.
         if (RowMetrics.value(row, Metrics.MAX).value() <= limitNs && !value.isLowerBound()) {
             return MET;
         }
-        final SloCheck uncertain = undecided(name + " is uncertain");
-        if (!value.isPresent() || value.uncertainty().isBias()) {
+        final SloCheck uncertain = undecided(name + " is uncertain", SloCause.SHORT_MEASUREMENT);
+        if (!value.isPresent()) {
             return uncertain;
         }
-        final SloCheck within = value.isUncertain() || value.isLowerBound() ? uncertain : MET;
-        final SloCheck beyond = fails(name + " over " + NumberFormats.duration((double) limitNs));
+        final Uncertainty uncertainty = value.uncertainty();
+        final boolean isSparse = value.isUncertain() && !uncertainty.isBias();
+        final SloCheck within = isSparse || value.isLowerBound() ? uncertain : MET;
+        final SloCheck beyond = beyond(name + " over " + NumberFormats.duration((double) limitNs), uncertainty);
         final Optional<MergedPercentile> merged = metric.forkMetric().merge(forks);
         if (merged.isEmpty()) {
             return ofForks(forks, fork -> metric.valueIn(fork) > limitNs ? beyond : within);
         }
+        if (forks.size() == 1) { // it has no interval
+            return value.value() <= limitNs || isSparse ? within : beyond;
+        }
         final double lowNs = merged.get().lowNs();
         final double highNs = merged.get().highNs();
         if (lowNs > limitNs) {
-            return beyond;
+            final List<String> reasons = forks.stream()
+                    .filter(fork -> metric.valueIn(fork) > limitNs)
+                    .map(fork -> beyond.reason)
+                    .toList();
+            return new SloCheck(
+                    beyond.verdict,
+                    reasons.isEmpty() ? beyond.reason : countReasons(reasons, forks.size()),
+                    beyond.cause);
         }
         return highNs <= limitNs
                 ? within
-                : undecided(name + " is between " + NumberFormats.duration(lowNs) + " and "
-                        + NumberFormats.duration(highNs));
+                : undecided(
+                        name + " is between " + NumberFormats.duration(lowNs) + " and "
+                                + NumberFormats.duration(highNs),
+                        SloCause.SHORT_MEASUREMENT);
+    }
+
+    private static SloCheck beyond(final String reason, final Uncertainty uncertainty) {
+        return switch (uncertainty) {
+            case NONE, FEW_EPISODES, FEW_LOSSES -> fails(reason);
+            case HOST_STALLS -> fails(reason + " with host stalls");
+            case SCHEDULE_LAG -> undecided(reason + ", but the load generator was late", SloCause.SCHEDULE_LAG);
+            case UNUSABLE_LOG, TIME_SLICES -> undecided(reason + ", but " + uncertainty.explanation(), SloCause.OTHER);
+        };
     }
 
     private static SloCheck fails(final String reason) {
-        return new SloCheck(SloVerdict.FAILS, reason);
+        return new SloCheck(SloVerdict.FAILS, reason, SloCause.OTHER);
     }
 
-    private static SloCheck undecided(final String reason) {
-        return new SloCheck(SloVerdict.UNDECIDED, reason);
+    private static SloCheck undecided(final String reason, final SloCause cause) {
+        return new SloCheck(SloVerdict.UNDECIDED, reason, cause);
     }
 }

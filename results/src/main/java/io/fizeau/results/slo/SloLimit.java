@@ -5,6 +5,7 @@ import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +18,9 @@ import java.util.List;
  * @param text the limit as the user wrote it.
  */
 public record SloLimit(String name, double percentile, long limitNs, String text) {
+    /** Ten, plus 10% because a Poisson process may produce fewer messages than its mean. */
+    private static final double MIN_TAIL_SAMPLES = 11;
+
     /** A lost message is recorded with the deadline as its latency, so a higher limit would not detect loss. */
     private static final long MAX_LIMIT_NS = 1_000_000_000;
 
@@ -72,5 +76,15 @@ public record SloLimit(String name, double percentile, long limitNs, String text
 
     private static ResultsException invalidSlo(final String text, final String reason) {
         return new ResultsException("--slo " + text + " is invalid: " + reason);
+    }
+
+    /** Returns the time in which messages at a rate give each limited percentile enough samples beyond it; zero without such a limit. */
+    public static Duration sampleTime(final List<SloLimit> limits, final double ratePerSecond) {
+        final double messages = limits.stream()
+                .filter(limit -> !limit.isMax())
+                .mapToDouble(limit -> MIN_TAIL_SAMPLES * 100 / (100 - limit.percentile()))
+                .max()
+                .orElse(0);
+        return Duration.ofMillis((long) Math.ceil(1_000 * messages / ratePerSecond));
     }
 }

@@ -3,7 +3,6 @@ package io.fizeau.results.table;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
@@ -11,17 +10,13 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.validity.Finding;
-import io.fizeau.results.validity.FindingKind;
-import io.fizeau.results.validity.Validity;
+import io.fizeau.results.validity.RowNote;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The result of a run that compared JMH jars: one line per comparison, the benchmarks with the largest changes first. Not thread-safe. */
@@ -53,8 +48,10 @@ final class JarDocument {
         LabeledText.of("variants", VariantSummary.differences(run.manifest())).forEach(header::add);
         LabeledText.of("loaded", VariantSummary.libraries(run, names::name)).forEach(header::add);
         final List<LabeledText> footer = new ArrayList<>();
-        footer.addAll(findings("invalid", true));
-        footer.addAll(findings("note", false));
+        final List<ScenarioMember> members = evaluation.scenarios().stream()
+                .flatMap(scenario -> scenario.members().stream())
+                .toList();
+        RowNote.rank(members, evaluation::validity).forEach(note -> footer.add(note.line(this::names)));
         footer.addAll(LabeledText.benchmarksByReason(
                 "skipped",
                 run.manifest().unmeasuredBenchmarks().stream()
@@ -82,29 +79,19 @@ final class JarDocument {
                 + (hasSeveralCandidates ? " [" + comparison.row().variant() + ']' : "");
     }
 
-    /** Returns a line for each text of a finding, with the affected benchmarks. An invalid row has only its first reason. */
-    private List<LabeledText> findings(final String label, final boolean invalidates) {
-        final Set<Map.Entry<String, String>> entries = new LinkedHashSet<>();
-        for (final Scenario scenario : evaluation.scenarios()) {
-            for (final ScenarioMember member : scenario.members()) {
-                final Validity validity = evaluation.validity(member);
-                final List<Finding> findings = invalidates
-                        ? validity.firstReason().stream().toList()
-                        : validity.findings().stream()
-                                .filter(finding -> !finding.invalidates())
-                                .toList();
-                for (final Finding finding : findings) {
-                    final String name = names.name(member.key());
-                    entries.add(
-                            finding.kind().equals(FindingKind.NOT_SLICED)
-                                    ? Map.entry(
-                                            name,
-                                            "not time-sliced, because "
-                                                    + finding.values().get("reason"))
-                                    : Map.entry(name + " [" + member.name() + ']', finding.text()));
-                }
-            }
-        }
-        return LabeledText.byReason(label, entries.stream());
+    /** Names rows by their benchmarks, with the variants if a benchmark also has others. */
+    private String names(final List<ScenarioMember> rows) {
+        final Map<String, List<String>> variantsByBenchmark = rows.stream()
+                .collect(Collectors.groupingBy(
+                        row -> names.name(row.key()),
+                        LinkedHashMap::new,
+                        Collectors.mapping(ScenarioMember::name, Collectors.toList())));
+        return variantsByBenchmark.entrySet().stream()
+                .map(entry -> entry.getKey()
+                        + (entry.getValue().size()
+                                        < run.manifest().comparison().variants().size()
+                                ? " " + entry.getValue()
+                                : ""))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -28,10 +28,9 @@ import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.suite.SuiteTotal;
-import io.fizeau.results.validity.Finding;
+import io.fizeau.results.validity.RowNote;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -89,9 +87,8 @@ final class RunDocument {
         final ProfileTables profileTables = new ProfileTables(evaluation, false);
         final List<LabeledText> notes = new ArrayList<>(totals());
         notes.addAll(DiagnosisText.abridgedLines(evaluation));
-        notes.addAll(invalidRows());
+        rowNotes().forEach(notes::add);
         LabeledText.of("note", new CoreToCoreText(evaluation).changes()).forEach(notes::add);
-        LabeledText.of("note", warnings()).forEach(notes::add);
         LabeledText.of("note", missingVerdicts()).forEach(notes::add);
         if (header.stalledFraction() >= NOTABLE_STALLED_FRACTION
                 && leadComparisons().noneMatch(comparison -> comparison.verdict() == Verdict.HOST_STALLS)
@@ -308,45 +305,11 @@ final class RunDocument {
         return evaluation.scenarios().stream().flatMap(scenario -> scenario.members().stream());
     }
 
-    /** Returns one line for all warnings that are {@linkplain Finding#isLike alike}, with the text of the first. */
-    private List<String> warnings() {
-        final List<Finding> examples = new ArrayList<>();
-        for (final Finding finding : members().flatMap(this::findings).toList()) {
-            if (!finding.invalidates() && examples.stream().noneMatch(finding::isLike)) {
-                examples.add(finding);
-            }
-        }
-        return examples.stream()
-                .sorted(Comparator.comparing(finding -> finding.kind().category()))
-                .map(finding -> rowNames(member -> findings(member).anyMatch(finding::isLike)) + ": " + finding.text()
-                        + (hasOtherValues(finding) ? ". The numbers are those of " + firstRowWith(finding) + '.' : "."))
-                .toList();
-    }
-
-    private String firstRowWith(final Finding finding) {
-        return members()
-                .filter(member -> findings(member).anyMatch(finding::equals))
-                .findFirst()
-                .map(member -> evaluation.scenarios().size() == 1 ? member.name() : evaluation.fullName(member.key()))
-                .orElseThrow();
-    }
-
-    private boolean hasOtherValues(final Finding example) {
-        return members()
-                .flatMap(this::findings)
-                .anyMatch(other -> other.isLike(example) && !other.text().equals(example.text()));
-    }
-
-    private Stream<Finding> findings(final ScenarioMember member) {
-        return evaluation.validity(member).findings().stream();
-    }
-
-    private String rowNames(final Predicate<ScenarioMember> isIncluded) {
-        if (members().count() > 2 && members().allMatch(isIncluded)) {
+    private String rowNames(final List<ScenarioMember> rows) {
+        if (rows.size() > 2 && rows.size() == members().count()) {
             return "all rows";
         }
-        return members()
-                .filter(isIncluded)
+        return rows.stream()
                 .collect(Collectors.groupingBy(
                         member -> member.row()
                                 .suite()
@@ -360,16 +323,15 @@ final class RunDocument {
                 .collect(Collectors.joining("; "));
     }
 
-    /** Returns the first reason of every invalid row. Rows with the same reason share a line. */
-    private List<LabeledText> invalidRows() {
-        final boolean hasOneScenario = evaluation.scenarios().size() == 1;
-        return LabeledText.byReason(
-                "invalid",
-                members()
-                        .flatMap(member -> evaluation.validity(member).firstReason().stream()
-                                .map(reason -> Map.entry(
-                                        hasOneScenario ? member.name() : evaluation.fullName(member.key()),
-                                        reason.text()))));
+    private Stream<LabeledText> rowNotes() {
+        return RowNote.rank(members().toList(), evaluation::validity).stream()
+                .map(note -> note.line(note.finding().invalidates() ? this::fullNames : this::rowNames));
+    }
+
+    private String fullNames(final List<ScenarioMember> rows) {
+        return rows.stream()
+                .map(member -> evaluation.scenarios().size() == 1 ? member.name() : evaluation.fullName(member.key()))
+                .collect(Collectors.joining(", "));
     }
 
     /** Returns the guarantees that all transports share, then those that only some give. */

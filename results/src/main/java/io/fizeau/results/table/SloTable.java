@@ -20,6 +20,7 @@ import io.fizeau.results.slo.SloCheck;
 import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.slo.SloVerdict;
 import io.fizeau.results.suite.LoadModel;
+import io.fizeau.results.validity.RowNote;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -73,8 +74,8 @@ public final class SloTable implements CommandOutput {
     private void requireMeasuredLimits() {
         for (final SloLimit limit : limits) {
             if (allRows()
-                    .allMatch(row ->
-                            RowMetrics.find(row.member.row(), limit.name()).isEmpty())) {
+                    .allMatch(row -> !row.member.row().successfulForks().isEmpty()
+                            && RowMetrics.find(row.member.row(), limit.name()).isEmpty())) {
                 throw new ResultsException(
                         "--slo " + limit.text() + " cannot be checked: it applies to the latency of messages"
                                 + " in suites such as openloop, roundtrip and losses, and no such row of this run has a "
@@ -217,13 +218,10 @@ public final class SloTable implements CommandOutput {
                 "skipped",
                 new RunTable(evaluation)
                         .skipped().stream().map(transport -> Map.entry(transport.spec(), transport.reason()))));
-        final long warnedCount = allRows()
-                .filter(row -> !evaluation.validity(row.member).warnings().isEmpty())
-                .count();
-        if (warnedCount > 0) {
-            lines.add(new LabeledText(
-                    "warning",
-                    "Warnings in " + NumberFormats.pluralize(warnedCount, "row") + ". Omit --slo to see them."));
+        for (final RowNote<CheckedRow> note : RowNote.rank(
+                allRows().toList(), row -> evaluation.validity(row.member).ofVerdict(row.check.hasFailure()))) {
+            lines.add(note.line(rows ->
+                    rows.stream().map(row -> row.member.name()).distinct().collect(Collectors.joining(", "))));
         }
         lines.add(
                 hasTable

@@ -9,17 +9,17 @@ import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
+import io.fizeau.results.slo.SloCheck;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
-import io.fizeau.results.validity.FindingCategory;
-import io.fizeau.results.validity.FindingKind;
+import io.fizeau.results.validity.RowNote;
+import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,8 +42,8 @@ final class SweepDocument {
     }
 
     Document document() {
-        final List<LabeledText> footer =
-                new ArrayList<>(DerivedSettings.lines(run).toList());
+        final List<LabeledText> footer = new ArrayList<>(
+                Stream.concat(notes(), DerivedSettings.lines(run)).toList());
         footer.add(new LabeledText("legend", legend()));
         footer.add(new LabeledText("run", run.location().toString()));
         return new Document(
@@ -65,7 +65,7 @@ final class SweepDocument {
                                                 results(curve))),
                                 sizeClasses().stream())
                         .toList(),
-                notes(),
+                List.of(),
                 footer);
     }
 
@@ -249,41 +249,50 @@ final class SweepDocument {
         return (point.validity().isValid() ? "" : "INVALID, ")
                 + point.outcome().label()
                 + (point.hasConfirmation() ? " (confirmation)" : "")
-                + (point.outcome() == RateOutcome.INCONSISTENT
-                        ? " (sustained in " + point.sustainedCount() + " of " + point.forkCount() + ')'
-                        : "")
-                + (point.reasons().isEmpty() ? "" : ": " + point.reasons().get(0))
-                + (point.reasons().size() > 1 ? " (in one fork)" : "");
+                + (point.reasons().isEmpty()
+                        ? ""
+                        : ": "
+                                + SloCheck.countReasons(
+                                        point.reasons(), point.hasConfirmation() ? 1 : point.forkCount()));
     }
 
     private static String bracketWidth(final SweepBracket bracket) {
         return NumberFormats.percent(bracket.failedPerSecond() / bracket.sustainedPerSecond() - 1);
     }
 
-    private List<String> notes() {
-        final List<String> notes = new ArrayList<>();
+    private Stream<LabeledText> notes() {
+        final List<NotedRate> subjects = new ArrayList<>();
         for (final SweepCurve curve : curves) {
-            final String name = curve.name() + ", " + curve.scenario();
-            curve.setupValidity().reasons().forEach(reason -> notes.add(name + ": INVALID: " + reason));
-            curve.points().stream()
-                    .flatMap(point -> point.validity().findings().stream())
-                    .filter(finding -> finding.kind().name().equals(ForkFinding.WAIT_CHANGED))
-                    .findFirst()
-                    .ifPresent(finding -> notes.add(name + ": " + finding.text()));
-            for (final SweepPoint point : curve.points()) {
-                point.validity().findings().stream()
-                        .filter(finding -> !finding.kind().equals(FindingKind.SATURATED)) // the table says it
-                        .filter(finding -> finding.invalidates()
-                                || finding.kind().category() == FindingCategory.HOST
-                                || finding.kind().equals(FindingKind.WARM_UP_UNSETTLED))
-                        .forEach(finding -> notes.add(name + ", at " + NumberFormats.rate(point.ratePerSecond())
-                                + "/s: " + (finding.invalidates() ? "INVALID: " : "") + finding.text()));
-            }
+            subjects.add(new NotedRate(curve, "", curve.setupValidity()));
+            curve.points()
+                    .forEach(point -> subjects.add(
+                            new NotedRate(curve, NumberFormats.rate(point.ratePerSecond()) + "/s", point.validity())));
         }
-        run.manifest()
-                .skipped()
-                .forEach(skipped -> notes.add("not measured: " + skipped.spec() + ": " + skipped.reason()));
-        run.problems().forEach(problem -> notes.add("read error: " + problem));
-        return notes;
+        return Stream.of(
+                        RowNote.rank(subjects, NotedRate::validity).stream()
+                                .map(note -> note.line(SweepDocument::names)),
+                        run.manifest().skipped().stream()
+                                .map(skipped -> new LabeledText("skipped", skipped.spec() + ": " + skipped.reason())),
+                        LabeledText.of("errors", run.problems()))
+                .flatMap(Function.identity());
     }
+
+    /** Names each curve, with the rates unless they are all of its rates. */
+    private static String names(final List<NotedRate> subjects) {
+        final Map<String, List<NotedRate>> byCurve = subjects.stream()
+                .collect(Collectors.groupingBy(
+                        subject -> subject.curve.name() + ", " + subject.curve.scenario(),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        final List<String> names = new ArrayList<>();
+        byCurve.forEach((name, rates) -> names.add(
+                rates.get(0).rate.isEmpty()
+                                || rates.size() == rates.get(0).curve.points().size()
+                        ? name
+                        : name + ", at " + rates.stream().map(NotedRate::rate).collect(Collectors.joining(", "))));
+        return String.join("; ", names);
+    }
+
+    /** A rate of a curve, or the whole curve if the rate is empty. */
+    private record NotedRate(SweepCurve curve, String rate, Validity validity) {}
 }

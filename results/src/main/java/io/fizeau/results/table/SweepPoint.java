@@ -12,7 +12,7 @@ import java.util.List;
  * @param failedCount the number of forks that did not sustain the rate.
  * @param inconclusiveCount the number of forks without a decision.
  * @param hasConfirmation whether the counts and reasons are those of the longer forks that were to confirm the rate.
- * @param reasons the distinct explanations of the failed and inconclusive forks.
+ * @param reasons the explanation of each failed or inconclusive fork.
  */
 public record SweepPoint(
         double ratePerSecond,

@@ -17,8 +17,6 @@ import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.validity.FindingCategory;
-import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -149,7 +147,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 .with("failed", point.failedCount())
                 .with("inconclusive", point.inconclusiveCount())
                 .with("outcome", point.outcome().label())
-                .with("reason", point.reasons());
+                .with("reason", point.reasons().stream().distinct().toList());
     }
 
     @Override
@@ -162,9 +160,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
     }
 
     private Fields record(final SweepCurve curve, final SweepPoint point) {
-        final Validity validity = new Validity(
-                Stream.concat(curve.setupValidity().findings().stream(), point.validity().findings().stream())
-                        .toList());
+        final Validity validity = Validity.merge(Stream.of(curve.setupValidity(), point.validity()));
         return fields(curve)
                 .with(fields(point))
                 .withCsvNames()
@@ -199,11 +195,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                         .collect(Collectors.joining(", ")),
                 brackets,
                 rows.stream().map(row -> point(run, row)).toList(),
-                new Validity(rows.stream()
-                        .flatMap(row -> Validity.of(run, row).findings().stream())
-                        .filter(finding -> finding.kind().category() == FindingCategory.SETUP)
-                        .distinct()
-                        .toList()));
+                Validity.merge(rows.stream().map(row -> Validity.of(run, row))).ofSetup(true));
     }
 
     /** Uses the decisions that the search made and recorded in the notes of each fork. A confirmation overrules the steps. */
@@ -227,21 +219,8 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 decisions.stream()
                         .map(fork -> fork.note(Notes.SWEEP_REASON))
                         .filter(reason -> !reason.isEmpty())
-                        .distinct()
                         .toList(),
-                Validity.of(run, row).filter(kind -> isRelevant(kind, sustainedCount + inconclusiveCount == 0)));
-    }
-
-    /**
-     * The search already reports why a rate failed, so a failed rate keeps only findings about the host, link or
-     * harness.
-     */
-    private static boolean isRelevant(final FindingKind kind, final boolean hasFailed) {
-        return switch (kind.category()) {
-            case INVARIANT, NOISE, LINK -> true;
-            case SETUP -> false;
-            default -> !hasFailed;
-        };
+                Validity.of(run, row).ofSetup(false).ofVerdict(count(decisions, RateOutcome.FAIL) > 0));
     }
 
     private static int count(final List<ForkResult> decisions, final RateOutcome outcome) {

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,9 +84,14 @@ public record Finding(
         return severity == FindingSeverity.INVALID;
     }
 
-    /** Returns whether another finding differs at most in its values and its severity. */
-    public boolean isLike(final Finding other) {
-        return kind.equals(other.kind) && label.equals(other.label) && template.equals(other.template);
+    /** Returns what findings share that differ only in their numbers. */
+    List<String> wording() {
+        return Stream.concat(
+                        Stream.of(template),
+                        values.values().stream()
+                                .filter(value -> !(value instanceof Number))
+                                .map(String::valueOf))
+                .toList();
     }
 
     /** Returns one line with the values and without the name of the row. */

@@ -98,6 +98,9 @@ public record FindingKind(String name, FindingCategory category) {
 
     /** Returns the kind of a finding that forks reported. */
     static FindingKind of(final ForkFinding reported) {
+        if (reported.reportsFailedRequests()) {
+            return new FindingKind(reported.kind(), FindingCategory.DELIVERY);
+        }
         return new FindingKind(
                 reported.kind(), reported.violates() ? FindingCategory.INVARIANT : FindingCategory.WORKLOAD);
     }

@@ -5,7 +5,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The findings about a row. An invalid row keeps its values and is shown with its reasons, but is excluded from
@@ -24,6 +24,12 @@ public record Validity(List<Finding> findings) {
         return new Validity(ValidityRules.findings(run, row));
     }
 
+    /** Returns the findings of several rows. */
+    public static Validity merge(final Stream<Validity> validities) {
+        return new Validity(
+                validities.flatMap(validity -> validity.findings.stream()).toList());
+    }
+
     /** Returns whether no finding invalidates the row. */
     public boolean isValid() {
         return firstReason().isEmpty();
@@ -39,10 +45,21 @@ public record Validity(List<Finding> findings) {
         return findings.stream().anyMatch(finding -> finding.kind().equals(kind));
     }
 
-    /** Returns the validity that results from the findings of the selected kinds alone. */
-    public Validity filter(final Predicate<FindingKind> isIncluded) {
+    /**
+     * Returns the validity of a verdict on the row's rate and latency. Overload invalidates the latencies, but it is the evidence for a
+     * verdict that the row fails.
+     */
+    public Validity ofVerdict(final boolean isFailure) {
         return new Validity(findings.stream()
-                .filter(finding -> isIncluded.test(finding.kind()))
+                .filter(finding -> !isFailure || finding.kind().category() != FindingCategory.DELIVERY)
+                .toList());
+    }
+
+    /** Returns the findings about the transport and the JVMs, which hold at every rate, or else the others. */
+    public Validity ofSetup(final boolean isSetup) {
+        return new Validity(findings.stream()
+                .filter(finding -> isSetup == (finding.kind().category() == FindingCategory.SETUP))
+                .distinct()
                 .toList());
     }
 

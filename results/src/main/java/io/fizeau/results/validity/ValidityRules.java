@@ -15,6 +15,7 @@ import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
+import io.fizeau.results.run.PlannedTimes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
@@ -22,6 +23,7 @@ import io.fizeau.results.run.TckOutcome;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -53,7 +55,7 @@ final class ValidityRules {
             ValidityRules::checkUnansweredRequests,
             exceptJars(LinkRules::findings),
             exceptJars(OpenLoopRules::findings),
-            exceptJars(ValidityRules::checkSettlingTime),
+            exceptJars(ValidityRules::checkTimes),
             HostRules::spinningThreads,
             HostRules::throttling,
             HostRules::cappedBuffers,
@@ -80,8 +82,12 @@ final class ValidityRules {
 
     /** Returns the findings, the most fundamental first. A skipped TCK comes last, because it is the cause of nothing. */
     static List<Finding> findings(final Run run, final Row row) {
-        return RULES.stream()
-                .flatMap(rule -> rule.apply(run, row))
+        final List<Finding> findings =
+                RULES.stream().flatMap(rule -> rule.apply(run, row)).toList();
+        // That finding names the warm-up that the row needs.
+        final boolean isTooShort = findings.stream().map(Finding::kind).anyMatch(FindingKind.TOO_SHORT::equals);
+        return findings.stream()
+                .filter(finding -> !isTooShort || !finding.kind().equals(FindingKind.WARM_UP_UNSETTLED))
                 .sorted(Comparator.comparing(finding -> finding.kind().equals(FindingKind.TCK_NOT_RUN)))
                 .toList();
     }
@@ -255,6 +261,8 @@ final class ValidityRules {
         final List<ForkEntry> failedEntries = row.forks().stream()
                 .map(ForkResult::entry)
                 .filter(f -> !f.ok() && !(OpenLoopMetrics.isOpenLoop(row) && Saturation.isAbandoned(f.findings())))
+                .filter(f -> f.findings().stream()
+                        .noneMatch(finding -> finding.violates() && finding.reportsFailedRequests()))
                 .toList();
         if (failedEntries.isEmpty()) {
             return Stream.empty();
@@ -405,30 +413,31 @@ final class ValidityRules {
                         reason));
     }
 
-    private static Stream<Finding> checkSettlingTime(final Run run, final Row row) {
-        final double seconds = run.hasManifest()
-                ? row.forks().size()
-                        * ForkMetrics.summarize(row, fork -> ForkMetrics.count(fork, WarmUpMetrics.NEEDED_TIME))
-                                .max()
-                : ForkMetrics.summarize(row, fork -> ForkMetrics.secondary(fork, WarmUpMetrics.NEEDED_TIME))
-                        .max();
-        return seconds > 0
-                ? Stream.of(Finding.invalid(
+    /** Compares what each fork got with what its row requires, and with what the fork found its queues to need. */
+    private static Stream<Finding> checkTimes(final Run run, final Row row) {
+        final List<PlannedTimes> shortForks = new ArrayList<>();
+        for (final ForkResult fork : row.successfulForks()) {
+            final Duration needed = Duration.ofSeconds(Math.round(ForkMetrics.count(fork, WarmUpMetrics.NEEDED_TIME)));
+            final PlannedTimes times = PlannedTimes.of(fork).requiring(needed);
+            final Duration furtherWarmUp = ForkMetrics.count(fork, WarmUpMetrics.LINK_FULL) == 1
+                    ? times.minWarmUp()
+                    : Duration.ofMillis(Math.round(ForkMetrics.count(fork, WarmUpMetrics.TIME)));
+            if (times.isTooShort(furtherWarmUp)) {
+                shortForks.add(times);
+            }
+        }
+        return shortForks.stream().max(Comparator.comparing(PlannedTimes::minMeasurement)).stream()
+                .map(times -> Finding.of(
                         FindingKind.TOO_SHORT,
+                        shortForks.size()
+                                > Finding.MAX_AFFECTED_FRACTION
+                                        * row.successfulForks().size(),
                         "too short",
-                        "too short for the steady state of its queues: it needs "
-                                + (run.hasManifest() ? "--duration" : "-r") + " {seconds}s",
-                        Math.round(seconds)))
-                : Stream.empty();
+                        "too short for its steady state: use '{options}'",
+                        (run.hasManifest() ? "-- " : "") + times.requiredOptions()));
     }
 
     private static Stream<Finding> checkWarmUp(final Run run, final Row row) {
-        if (row.forks().stream()
-                .flatMap(fork -> fork.entry().findings().stream())
-                .map(FindingKind::of)
-                .anyMatch(FindingKind.TOO_SHORT::equals)) {
-            return Stream.empty(); // that finding names the warm-up that the row needs
-        }
         final String advice = Advice.LONGER_WARM_UP.text(run);
         if (WarmUpMetrics.isDrifting(row.successfulForks())) {
             return Stream.of(Finding.warning(

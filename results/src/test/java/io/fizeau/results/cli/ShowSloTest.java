@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkImpact;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,18 +35,18 @@ class ShowSloTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             tcp-nio | close close close         | 0 | MEETS     | ''
-            tcp-nio | slow slow                 | 1 | FAILS     | p99 over 100 us
+            tcp-nio | slow slow                 | 1 | FAILS     | p99 over 100 us in 2 of 2 forks
             tcp-nio | fast fast fast slow       | 3 | UNDECIDED | p99 is between 29.2 us and 220 us
             tcp-nio | fast                      | 3 | UNDECIDED | fewer than two forks
-            tcp-nio | fast fast fast lagging    | 3 | UNDECIDED | p99 is uncertain
+            tcp-nio | fast fast fast lagging    | 3 | UNDECIDED | p99 is between 29.2 us and 220 us
             tcp-nio | fast fast fast lowMax     | 0 | MEETS     | ''
-            tcp-nio | slowTail slowTail         | 3 | UNDECIDED | p99 is uncertain
-            tcp-nio | slowMedian slowMedian     | 1 | FAILS     | p50 over 100 us
-            tcp-nio | overloaded overloaded     | 1 | FAILS     | saturated
-            tcp-nio | fast overloaded           | 3 | UNDECIDED | invalid: saturated
+            tcp-nio | slowTail slowTail         | 3 | UNDECIDED | p99 over 100 us, but the load generator was late in 2 of 2 forks
+            tcp-nio | slowMedian slowMedian     | 1 | FAILS     | p50 over 100 us in 2 of 2 forks
+            tcp-nio | overloaded overloaded     | 1 | FAILS     | saturated in 2 of 2 forks
+            tcp-nio | fast overloaded           | 3 | UNDECIDED | saturated in 1 of 2 forks
             tcp-nio | fast fast fast overloaded | 3 | UNDECIDED | saturated in 1 of 4 forks
-            tcp-nio | lossy lossy               | 1 | FAILS     | messages missing
-            udp     | lossy lossy               | 1 | FAILS     | messages missing
+            tcp-nio | lossy lossy               | 1 | FAILS     | messages missing in 2 of 2 forks
+            udp     | lossy lossy               | 1 | FAILS     | messages missing in 2 of 2 forks
             udp     | fast fast fast lossy      | 3 | UNDECIDED | messages missing in 1 of 4 forks
             """)
     void shouldDecideOnlyOnClearEvidence(
@@ -72,6 +74,17 @@ class ShowSloTest {
         run.failed(4, RunFolderBuilder.CLOSED, "tcp-nio", "crashed");
 
         assertOnlyRow(ExitStatus.INVALID, "UNDECIDED", "a fork failed");
+    }
+
+    @Test
+    void shouldFailARowWhoseForksAllGaveUpOnTheirBacklog() throws IOException {
+        for (int round = 0; round < 2; round++) {
+            run.failed(round, RunFolderBuilder.OPEN_LOOP, "tcp-nio", "saturated");
+            run.finding(new ForkFinding(
+                    ForkFinding.SATURATED, ForkImpact.DISTORTION, "saturated", "the backlog did not drain"));
+        }
+
+        assertOnlyRow(ExitStatus.FAILED, "FAILS", "saturated in 2 of 2 forks");
     }
 
     @Test
@@ -129,7 +142,7 @@ class ShowSloTest {
         }
 
         assertThat(show(LIMIT).out())
-                .contains("7000 msg/s: met by tcp-nio; missed by udp (p99 over 100 us).")
+                .contains("7000 msg/s: met by tcp-nio; missed by udp (p99 over 100 us in 2 of 2 forks).")
                 .doesNotContain("30.0 us");
         assertThat(show(LIMIT, "--full").out()).contains("30.0 us");
     }

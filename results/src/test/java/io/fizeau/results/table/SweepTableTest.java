@@ -128,7 +128,7 @@ class SweepTableTest {
         builder.note("clientWaits", "spin").note("serverWaits", "spin").note("allowedCpus", "0");
         sweep("NO_LIMIT", 8_000, null, "");
 
-        assertThat(table().isValid()).isFalse();
+        assertThat(RunResults.read(builder.write()).exitStatus(line -> {})).isEqualTo(3);
         assertThat(OutputFormat.TEXT.render(table(), true).replaceAll("\\s+", " "))
                 .contains("max rate no valid rate: 8000/s was sustained by all forks, but is INVALID")
                 .contains(
@@ -145,6 +145,25 @@ class SweepTableTest {
         assertThat(OutputFormat.TEXT.render(table(), true))
                 .contains("8000/s: 8000/s was sustained")
                 .doesNotContain("at 16k/s: INVALID");
+    }
+
+    @Test
+    void shouldShowTheFindingThatExplainsAFailedRate() throws IOException {
+        fork(0, "8000", 20_000, 60_000, "pass", "");
+        fork(1, "16000", 40_000, 400_000, "fail", "saturated");
+        sweep("FOUND", 8_000, 16_000.0, "saturated");
+        Path file = builder.write().resolve("jmh/001.json");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace(
+                                "\"response:p50\"",
+                                "\"cgroup:throttled\": {\"score\": 0.5, \"scoreUnit\": \"fraction\", \"rawData\": [[0.5]]}, \"response:p50\""));
+
+        assertThat(OutputFormat.TEXT
+                        .render(SweepTable.of(RunReader.read(directory)), true)
+                        .replaceAll("\\s+", " "))
+                .containsPattern("at 16k/s: .*throttled");
     }
 
     @Test

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
+import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
+import io.fizeau.results.run.PlannedTimes;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +94,36 @@ class ValidityRulesTest {
         builder.closed(0, "tcp-nio", "32", "[[8000, 2000]]", "[]", "[[8000, 2000]]");
         assertThat(firstRowValidity().reasons()).isEmpty();
         assertThat(firstRowValidity().warnings()).containsExactly("1 of 3 iterations have no score and are excluded");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "6, 4, 0, 0, true",
+        "5, 4, 0, 0, false",
+        "6, 3, 0, 0, false",
+        "1, 4, 5000, 0, true",
+        "1, 4, 0, 1, true",
+        "1, 3, 0, 1, false"
+    })
+    void shouldCompareTheTimesOfAForkWithWhatItsRowRequires(
+            long warmUp, long measurement, double adaptiveMs, double linkFull, boolean isValid) {
+        builder.overLink(
+                0,
+                "ThroughputBenchmark.oneWay",
+                Map.of("transport", "tcp-nio"),
+                Map.of(WarmUpMetrics.TIME, adaptiveMs, WarmUpMetrics.LINK_FULL, linkFull));
+        new PlannedTimes(
+                        Duration.ofSeconds(warmUp),
+                        Duration.ZERO,
+                        Duration.ofSeconds(measurement),
+                        Duration.ZERO,
+                        Duration.ofMillis(5_500),
+                        Duration.ofSeconds(4))
+                .note()
+                .forEach((note, text) -> builder.note(note.name(), text));
+
+        assertThat(firstRowValidity().reasons())
+                .isEqualTo(isValid ? List.of() : List.of("too short for its steady state: use '-- -w 6s -r 4s'"));
     }
 
     @Test

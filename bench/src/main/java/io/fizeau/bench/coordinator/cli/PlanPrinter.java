@@ -182,13 +182,13 @@ final class PlanPrinter implements RunListener {
                 sweep.limits().stream().map(limit -> " or " + limit.text()).collect(Collectors.joining());
         final String confirmation = sweep.isConfirmed()
                 ? ", confirmed by " + NumberFormats.pluralize(SweepPlan.CONFIRMATION_FORKS, unit(plan.rows())) + " of "
-                        + SWEEP_TIME.format(sweep.confirmationTime())
+                        + SWEEP_TIME.format(sweep.longest(sweep.confirmationTime()))
                 : "";
         println("Sweep: " + NumberFormats.pluralize(plan.schedule().rows().size(), "row")
                 + ", from " + plan.experiment().get(SWEEP_FROM) + "/s until the rate" + limits
                 + " fails, to within " + SWEEP_PRECISION.format(sweep.precision())
                 + ", " + NumberFormats.pluralize(sweep.rounds(), unit(plan.rows())) + " of "
-                + SWEEP_TIME.format(sweep.stepTime())
+                + SWEEP_TIME.format(sweep.longest(sweep.stepTime()))
                 + " near the limit" + confirmation + ", about "
                 + NumberFormats.estimate(sweep.estimatedDuration().plus(eta.minRemaining()))
                 + "; seed " + plan.schedule().seed());
@@ -209,7 +209,7 @@ final class PlanPrinter implements RunListener {
                     + (rows.slices().slicedRows().isEmpty() ? "blocks of " : "time slices that add up to ")
                     + rows.rows().stream()
                             .map(row -> NumberFormats.duration((double)
-                                            rows.jmh(row).totalMeasurementTime().toNanos()) + " for "
+                                            rows.timing(row).measuredTime().toNanos()) + " for "
                                     + Suites.forPlanning(row.benchmark()).label())
                             .distinct()
                             .collect(Collectors.joining(", "))
@@ -421,12 +421,15 @@ final class PlanPrinter implements RunListener {
         final Suite suite = Suites.forPlanning(row.benchmark());
         final Slicing slicing = rows.slices().slicedRows().get(row);
         return "Each " + unit(rows) + " of " + suite.label() + ": "
-                + (slicing == null ? rows.jmh(row).describe(suite) : slicing.describe()) + "; "
-                + NumberFormats.duration((double) rows.jmh(row)
-                        .totalMeasurementTime()
+                + (slicing == null ? rows.timing(row).describe() : slicing.describe()) + "; "
+                + NumberFormats.duration((double) rows.timing(row)
+                        .measuredTime()
                         .multipliedBy(row.rounds())
                         .toNanos())
-                + " per row";
+                + " per row"
+                + (rows.fork(row).options().getProfilers().isEmpty()
+                        ? ""
+                        : "; the profilers report to jmh.log in the run folder");
     }
 
     private void printBenchmarks(final Experiment experiment, final JarPlan rows) {

@@ -13,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /** The lines of a plan about its trace and its samples. Stateless. */
 final class WorkloadText {
@@ -67,7 +66,7 @@ final class WorkloadText {
             for (final PlannedRow row : plan.rows()) {
                 final Duration time = traceSizes.replayTime(
                         Objects.requireNonNull(row.params().get("rate")));
-                final long iterationNs = plan.jmh(row).measurementTime().convertTo(TimeUnit.NANOSECONDS);
+                final long iterationNs = plan.timing(row).measurementTime().toNanos();
                 if (time.toNanos() > iterationNs) {
                     notes.add("Note: a fork replays the first " + NumberFormats.duration((double) iterationNs) + " of "
                             + NumberFormats.duration((double) time.toNanos()) + "; to replay all, add '-- -r "

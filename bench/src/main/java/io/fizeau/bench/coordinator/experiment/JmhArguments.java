@@ -1,15 +1,11 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.bench.common.settings.JvmOptions;
-import io.fizeau.bench.fork.fixture.IterationTimes;
-import io.fizeau.bench.fork.fixture.NetworkPath;
-import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.error.TransportException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,22 +18,11 @@ import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
-import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/**
- * The JMH options of a fork, parsed by JMH. Options that would override the rounds, rows or output files of the run are
- * rejected. Immutable.
- *
- * @param options the parsed JMH options.
- * @param warmup the fixed part of the warm-up, unless {@code -w} sets it.
- * @param minTimes the lower limits that follow from a row's link and its queues.
- * @param priming the {@link Suite#primingTime} of the row.
- * @param isBlock whether a warm client measures a server, in place of a fork.
- */
-public record JmhArguments(
-        Options options, Duration warmup, IterationTimes minTimes, Duration priming, boolean isBlock) {
+/** Reads the JMH options of a fork, and rejects those that would override the rounds, rows or output files of the run. Stateless. */
+public final class JmhArguments {
     /** Why the suites refuse {@code -t}, and what to use instead. */
     public static final String THREADS_HINT =
             "each benchmark is single-threaded; use the suite 'connections', or -p connections with openloop";
@@ -83,83 +68,22 @@ public record JmhArguments(
             "-l",
             "to list the benchmarks, use java -jar bench/target/benchmarks.jar -l");
 
-    /** The warm-up and measurement time of a fork for which no preset sets them, such as a sweep's. */
-    private static final Duration DEFAULT_TIME = Duration.ofSeconds(1);
-
-    private static final int DEFAULT_WARM_UP_ITERATIONS = 4;
-
-    /** The limit of the adaptive warm-up, as a multiple of the fixed warm-up. */
-    private static final long WARM_UP_LIMIT_FACTOR = 10;
-
-    /**
-     * The typical duration of the adaptive warm-up, including the waits for the JIT compilers. It is used to estimate
-     * run times.
-     */
-    static final Duration JIT_WARM_UP_ESTIMATE = Duration.ofMillis(4_650);
-
-    /** Parses JMH's options for a fork without a preset. */
-    public static JmhArguments parse(final List<String> arguments) {
-        return parse(arguments, Duration.ZERO);
-    }
+    private JmhArguments() {}
 
     /**
      * Parses JMH's options. Profilers and JVM options accumulate. Any other option or parameter replaces its
      * earlier value, so that the command line overrides a file, and a file a preset.
      *
-     * @param warmup the fixed part of the warm-up; zero if no preset sets it.
      * @throws TransportException if an option is not supported, or JMH rejects its value.
      */
-    public static JmhArguments parse(final List<String> arguments, final Duration warmup) {
+    public static Options parse(final List<String> arguments) {
         final List<String> normalized = filter(arguments, key -> !key.startsWith(JVM_ARGS));
         try {
-            return new JmhArguments(
-                    new CommandLineOptions(normalized.toArray(new String[0])),
-                    warmup.isZero() ? DEFAULT_TIME : warmup,
-                    IterationTimes.ZERO,
-                    Duration.ZERO,
-                    false);
+            return new CommandLineOptions(normalized.toArray(new String[0]));
         } catch (final CommandLineOptionException e) {
             throw TransportException.badRequest(
                     "JMH cannot parse '" + String.join(" ", normalized) + "': " + firstLine(e.getMessage()), e);
         }
-    }
-
-    /** Returns a copy with other lower limits. */
-    public JmhArguments withMinTimes(final IterationTimes times) {
-        return new JmhArguments(options, warmup, times, priming, isBlock);
-    }
-
-    /** Returns a copy with the time of a row's priming, which a short fixed warm-up skips. */
-    public JmhArguments withPriming(final Suite suite, final Duration time) {
-        final boolean isSkipped = !Suite.isPrimed(fixedTimes(suite).warmUp(), warmUpLimit());
-        return new JmhArguments(options, warmup, minTimes, isSkipped ? Duration.ZERO : time, isBlock);
-    }
-
-    /** Returns a copy whose measurement iterations have the {@link NetworkPath#representativeTime} of a path. */
-    public JmhArguments onChangingRate(final NetworkPath path) {
-        if (!path.hasChangingRate()) {
-            return this;
-        }
-        final Duration time = path.representativeTime(toDuration(measurementTime()));
-        return new JmhArguments(
-                new OptionsBuilder()
-                        .parent(options)
-                        .measurementTime(TimeValue.milliseconds(time.toMillis()))
-                        .build(),
-                warmup,
-                new IterationTimes(minTimes.warmUp(), Duration.ZERO),
-                priming,
-                isBlock);
-    }
-
-    /** Returns a copy with the same warm-up, and one measurement iteration of exactly the given time. */
-    public JmhArguments withOneIteration(final Duration time) {
-        final Options step = new OptionsBuilder()
-                .parent(options)
-                .measurementIterations(1)
-                .measurementTime(TimeValue.milliseconds(time.toMillis()))
-                .build();
-        return new JmhArguments(step, warmup, new IterationTimes(minTimes.warmUp(), Duration.ZERO), priming, isBlock);
     }
 
     /** Returns the arguments with only the last value of each option, or throws if an option is not supported. */
@@ -298,78 +222,6 @@ public record JmhArguments(
         return name;
     }
 
-    /** Returns the estimated time of the iterations of a suite's fork: warm-up, JIT compilation and measurement. */
-    public Duration forkTime(final Suite suite) {
-        return toDuration(warmupTime(suite))
-                .multipliedBy(warmupIterations(suite))
-                .plus(warmupIterations(suite) > 1 || !warmUpLimit().isZero() ? JIT_WARM_UP_ESTIMATE : Duration.ZERO)
-                .plus(priming)
-                .plus(totalMeasurementTime());
-    }
-
-    /**
-     * Returns the number of warm-up iterations: the user's value, or the default for the suite. Each iteration starts
-     * after the JIT has compiled the hot code of the previous one, so several short iterations leave less to compile
-     * than one long one. An emulated link needs one long iteration, in which TCP's sending rate converges. A block
-     * has nothing to compile.
-     */
-    public int warmupIterations(final Suite suite) {
-        final boolean canSplit = !isBlock
-                && !options.getWarmupTime().hasValue()
-                && !suite.linkUse().isRequired()
-                && minTimes.warmUp().isZero();
-        return options.getWarmupIterations().orElse(canSplit ? DEFAULT_WARM_UP_ITERATIONS : 1);
-    }
-
-    /** Returns the duration of each warm-up iteration. */
-    public TimeValue warmupTime(final Suite suite) {
-        final int iterations = options.getWarmupIterations().hasValue() ? 1 : warmupIterations(suite);
-        return atLeast(
-                options.getWarmupTime().orElse(TimeValue.milliseconds(warmup.toMillis() / iterations)),
-                minTimes.warmUp());
-    }
-
-    /** Returns the number of warm-up and measurement iterations of a suite's fork. */
-    public int iterations(final Suite suite) {
-        return warmupIterations(suite) + measurementIterations();
-    }
-
-    /** Returns the time limit of the adaptive warm-up; zero if {@code -wi} or {@code -w} fixes the warm-up. */
-    public Duration warmUpLimit() {
-        return options.getWarmupIterations().hasValue()
-                        || options.getWarmupTime().hasValue()
-                ? Duration.ZERO
-                : Collections.max(List.of(warmup, DEFAULT_TIME)).multipliedBy(WARM_UP_LIMIT_FACTOR);
-    }
-
-    /** Returns the number of measurement iterations of a fork. */
-    public int measurementIterations() {
-        return options.getMeasurementIterations().orElse(1);
-    }
-
-    /** Returns the duration of each measurement iteration. */
-    public TimeValue measurementTime() {
-        return atLeast(
-                options.getMeasurementTime().orElse(TimeValue.seconds(DEFAULT_TIME.toSeconds())),
-                minTimes.measurement());
-    }
-
-    /** Returns the duration of all measurement iterations of a fork. */
-    public Duration totalMeasurementTime() {
-        return toDuration(measurementTime()).multipliedBy(measurementIterations());
-    }
-
-    /** Returns the warm-up of a suite's fork without its adaptive part, and the time of one measurement iteration. */
-    public IterationTimes fixedTimes(final Suite suite) {
-        return new IterationTimes(
-                toDuration(warmupTime(suite)).multipliedBy(warmupIterations(suite)), toDuration(measurementTime()));
-    }
-
-    /** Returns the duration of the longest iteration of a suite's fork. */
-    public Duration maxIterationTime(final Suite suite) {
-        return Collections.max(List.of(toDuration(warmupTime(suite)), toDuration(measurementTime())));
-    }
-
     /**
      * Rejects options with which a row's fork would fail, or lose its profile.
      *
@@ -389,7 +241,7 @@ public record JmhArguments(
             throw TransportException.badRequest("JMH's -r must be positive, such as 1s");
         }
         if (options.getTimeout().hasValue()
-                && toDuration(options.getTimeout().get()).compareTo(iterationTime) <= 0) {
+                && duration(options.getTimeout().get()).compareTo(iterationTime) <= 0) {
             throw TransportException.badRequest(
                     "JMH's -to must exceed the longest iteration, of " + iterationTime.toMillis() + " ms");
         }
@@ -407,24 +259,8 @@ public record JmhArguments(
         }
     }
 
-    /** Returns the warm-up and the measurement of a suite's fork, as text. */
-    public String describe(final Suite suite) {
-        final Duration limit = warmUpLimit();
-        return (priming.isZero() ? "" : "about " + priming.toSeconds() + " s priming, ") + warmupIterations(suite)
-                + " x " + warmupTime(suite) + " warm-up"
-                + (limit.isZero() ? "" : " plus up to " + limit.toSeconds() + " s adaptive") + ", "
-                + measurementIterations() + " x " + measurementTime() + " measurement"
-                + (options.getProfilers().isEmpty() ? "" : "; the profilers report to jmh.log in the run folder");
-    }
-
-    /** Returns a time, or else a longer minimum in whole seconds. */
-    public static TimeValue atLeast(final TimeValue time, final Duration min) {
-        return toDuration(time).compareTo(min) >= 0
-                ? time
-                : TimeValue.seconds(min.minusNanos(1).toSeconds() + 1);
-    }
-
-    private static Duration toDuration(final TimeValue value) {
+    /** Converts a time of JMH. */
+    public static Duration duration(final TimeValue value) {
         return Duration.ofNanos(value.convertTo(TimeUnit.NANOSECONDS));
     }
 

@@ -13,6 +13,7 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.validity.RowNote;
 import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,18 +104,11 @@ final class JmhResultTable {
         if (hasUncertainValue()) {
             lines.add("~: uncertain, because of too few samples or host stalls. Use a longer -r, or an idle machine.");
         }
-        final Map<String, List<String>> namesByWarning = new LinkedHashMap<>();
-        for (final Row row : rows) {
-            final Validity validity = Validity.of(run, row);
-            validity.firstReason()
-                    .ifPresent(reason -> lines.addAll(wrap("Invalid: " + name(row) + ": " + reason.text())));
-            validity.warnings()
-                    .forEach(text -> namesByWarning
-                            .computeIfAbsent(text, any -> new ArrayList<>())
-                            .add(name(row)));
+        for (final RowNote<Row> note : RowNote.rank(rows, row -> Validity.of(run, row))) {
+            final String text = note.line(some -> some.stream().map(this::name).collect(Collectors.joining(", ")))
+                    .text();
+            lines.addAll(wrap((note.finding().invalidates() ? "Invalid: " : "Warning: ") + text));
         }
-        namesByWarning.forEach(
-                (text, names) -> lines.addAll(wrap("Warning: " + String.join(", ", names) + ": " + text)));
         return lines;
     }
 

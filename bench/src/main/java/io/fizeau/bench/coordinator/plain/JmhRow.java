@@ -3,21 +3,21 @@ package io.fizeau.bench.coordinator.plain;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.plan.ForkTiming;
 import io.fizeau.bench.coordinator.plan.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.plan.TimingRules;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.ForkJvm;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runner.ForkLaunch;
 import io.fizeau.bench.engine.PlannedRow;
-import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.BenchmarkEntries;
-import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.transports.link.JvmCommand;
@@ -25,7 +25,6 @@ import io.fizeau.transports.link.NamedJava;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -37,25 +36,16 @@ import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
-import org.openjdk.jmh.runner.options.TimeValue;
 
-/**
- * A row in one of JMH's modes, with the options that run all its forks. Immutable.
- *
- * @param priming the {@link Suite#primingTime} of each fork.
- */
-record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration priming) {
+/** A row in one of JMH's modes, with the options that run all its forks. Immutable. */
+record JmhRow(PlannedRow row, Options options, boolean usesLink, ForkTiming timing) {
     JmhRow {
         JmhArguments.checkRow(
                 options,
                 row.benchmark(),
                 BenchmarkCatalog.installed().params(row.benchmark()),
                 row.params(),
-                Collections.max(List.of(
-                        times(
-                                Math.min(1, options.getWarmupIterations().get()),
-                                options.getWarmupTime().get()),
-                        times(1, options.getMeasurementTime().get()))));
+                timing.maxIterationTime());
     }
 
     /**
@@ -82,11 +72,16 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
                     jvmArgs.stream().filter(option -> !option.contains("jdwp")).toList());
             final BenchmarkListEntry entry =
                     Objects.requireNonNull(BenchmarkEntries.installed().get(row.benchmark()));
-            final boolean hasChangingRate =
-                    !links.impairment(row).changingRates().isEmpty();
+            final Options user = commandLine.shared();
+            final ForkTiming timing = TimingRules.underPlainJmh(
+                    plan.timing(row),
+                    user,
+                    entry,
+                    !links.impairment(row).changingRates().isEmpty());
             for (final Mode mode : modes.isEmpty() ? List.of(entry.getMode()) : modes) {
-                final ChainedOptionsBuilder options = iterations(
-                                commandLine.shared(), entry, plan.jmh(row), hasChangingRate)
+                final ChainedOptionsBuilder options = timing.applyTo(new OptionsBuilder())
+                        .parent(user)
+                        .forks(user.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)))
                         .include('^' + Pattern.quote(row.benchmark()) + '$')
                         .mode(mode)
                         .jvmArgsPrepend(prependedJvmArgs(plan, row, launch.java()))
@@ -103,41 +98,10 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
                         .ifPresent(options::operationsPerInvocation);
                 row.params().forEach(options::param);
                 addProfilers(options, commandLine.options());
-                rows.add(new JmhRow(
-                        row, options.build(), links.usesLink(row), plan.jmh(row).priming()));
+                rows.add(new JmhRow(row, options.build(), links.usesLink(row), timing));
             }
         }
         return rows;
-    }
-
-    private static ChainedOptionsBuilder iterations(
-            final Options user,
-            final BenchmarkListEntry entry,
-            final JmhArguments planned,
-            final boolean hasChangingRate) {
-        final IterationTimes minTimes = planned.minTimes();
-        final int warmUpCount =
-                user.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS));
-        final Duration primedWarmUp = planned.priming().isZero()
-                ? Duration.ZERO
-                : Suite.MIN_PRIMED_WARM_UP.dividedBy(Math.max(1, warmUpCount));
-        return new OptionsBuilder()
-                .parent(user)
-                .forks(user.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)))
-                .warmupIterations(warmUpCount)
-                .measurementIterations(user.getMeasurementIterations()
-                        .orElse(entry.getMeasurementIterations().orElse(Defaults.MEASUREMENT_ITERATIONS)))
-                .warmupTime(user.getWarmupTime()
-                        .orElse(JmhArguments.atLeast(
-                                entry.getWarmupTime().orElse(Defaults.WARMUP_TIME),
-                                Collections.max(List.of(minTimes.warmUp(), primedWarmUp)))))
-                .measurementTime(user.getMeasurementTime()
-                        .orElse(
-                                hasChangingRate
-                                        ? planned.options().getMeasurementTime().get()
-                                        : JmhArguments.atLeast(
-                                                entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME),
-                                                minTimes.measurement())));
     }
 
     private static String[] prependedJvmArgs(final SuitePlan plan, final PlannedRow row, final String java) {
@@ -172,17 +136,10 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, Duration primin
 
     /** Returns the time of all iterations, and of the priming. */
     Duration minTime() {
-        final Duration warmUp = times(
-                options.getWarmupIterations().get(), options.getWarmupTime().get());
-        return warmUp.plus(Suite.isPrimed(warmUp, Duration.ZERO) ? priming : Duration.ZERO)
-                .plus(times(
-                        options.getMeasurementIterations().get(),
-                        options.getMeasurementTime().get()))
+        return timing.fixedWarmUp()
+                .plus(timing.priming())
+                .plus(timing.measuredTime())
                 .multipliedBy((long) Math.max(1, options.getForkCount().get())
                         + options.getWarmupForkCount().orElse(0));
-    }
-
-    private static Duration times(final int count, final TimeValue time) {
-        return Duration.ofMillis(count * time.convertTo(TimeUnit.MILLISECONDS));
     }
 }

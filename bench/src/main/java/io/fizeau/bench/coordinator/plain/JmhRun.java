@@ -68,7 +68,8 @@ record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows, Optional<RunLink> l
                         + rows.get(i).row());
             }
             final JmhRow row = rows.get(i);
-            try (RowReports reports = RowReports.open(link.filter(any -> row.usesLink()))) {
+            try (RowReports reports = RowReports.open(
+                    link.filter(any -> row.usesLink()), row.timing().stored())) {
                 for (final RunResult result : new Runner(
                                 row.options(), commandLine.needsJmhOutput() ? jmhFormat : new QuietJmhFormat(err))
                         .run()) {

@@ -5,6 +5,7 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.results.file.ScratchDirectory;
+import io.fizeau.results.run.PlannedTimes;
 import io.fizeau.results.run.ReportedFork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,17 +23,19 @@ final class RowReports implements AutoCloseable {
     private static final AtomicReference<RowReports> CURRENT = new AtomicReference<>();
 
     private final Optional<RunLink> link;
+    private final PlannedTimes times;
     private final Path directory;
     private final IdentityHashMap<BenchmarkResult, ReportedFork> reports = new IdentityHashMap<>();
 
-    private RowReports(final Optional<RunLink> link) throws IOException {
+    private RowReports(final Optional<RunLink> link, final PlannedTimes times) throws IOException {
+        this.times = times;
         this.link = link;
         this.directory = ScratchDirectory.create("fizeau-notes");
     }
 
     /** Starts a row, with the link that it uses. */
-    static RowReports open(final Optional<RunLink> link) throws IOException {
-        final RowReports reports = new RowReports(link);
+    static RowReports open(final Optional<RunLink> link, final PlannedTimes times) throws IOException {
+        final RowReports reports = new RowReports(link, times);
         CURRENT.set(reports);
         System.setProperty(BenchProperties.NOTES_PROPERTY, reports.file().toString()); // for -f 0
         return reports;
@@ -56,6 +59,7 @@ final class RowReports implements AutoCloseable {
         return reports.computeIfAbsent(fork, any -> {
             final ForkReport report = ForkReport.take(file());
             report.putAll(CoreToCoreLatency.noteAfterFork(report.notes()));
+            report.putAll(times.note());
             link.ifPresent(used -> report.putAll(used.afterFork()));
             return new ReportedFork(report.notes(), report.findings());
         });

@@ -7,12 +7,9 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SIZES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.URL;
 
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
-import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.engine.PlannedRow;
-import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -37,13 +34,6 @@ import java.util.stream.Stream;
 
 /** Plans the rows of one benchmark for a transport that sends a fixed request, and rejects what would have no effect on them. Immutable. */
 record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
-    /** The fixed part of a block's warm-up, in which it opens its connections. */
-    private static final Duration WARM_UP = Duration.ofMillis(100);
-
-    private static final Duration MIN_BLOCK = Duration.ofSeconds(1);
-
-    /** A preset's time is meant for slices. A block also connects and drains, and needs enough responses for its p99. */
-    private static final Duration DEFAULT_BLOCK = Duration.ofSeconds(3);
 
     private static final Duration BLOCK_OVERHEAD = Duration.ofMillis(1_300);
 
@@ -56,29 +46,11 @@ record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
         return transport.hasFixedRequest() ? Optional.of(new FixedRequestRows(request, benchmark)) : Optional.empty();
     }
 
-    /** Returns the JMH options of a benchmark's blocks, given those of a fork. Only JMH's {@code -r} gives shorter blocks than the minimum. */
-    static JmhArguments jmh(final SelectedBenchmark benchmark, final JmhArguments fork, final boolean hasDuration) {
-        final Duration closedLoopTime = hasDuration ? MIN_BLOCK : DEFAULT_BLOCK;
-        final boolean isWarmUpSet = benchmark.selections().stream()
-                .anyMatch(selection -> !selection.warmup().isZero());
-        final Duration minTime = benchmark.suite().descriptor().loop() == LoadModel.OPEN
-                ? ServerSpecs.MIN_OPEN_LOOP_BLOCK
-                : closedLoopTime;
-        return new JmhArguments(
-                fork.options(),
-                isWarmUpSet ? fork.warmup() : WARM_UP,
-                fork.minTimes()
-                        .atLeast(new IterationTimes(
-                                Duration.ZERO, benchmark.hasExplicitIterationTime() ? Duration.ZERO : minTime)),
-                Duration.ZERO,
-                true);
-    }
-
     /** Returns the estimated duration of a block. */
-    static Duration blockTime(final PlannedRow row, final JmhArguments jmh, final ConfiguredTransport transport) {
-        return jmh.totalMeasurementTime()
-                .plus(jmh.warmup())
-                .plus(WindowOffsets.of(row, jmh).mean(row.rounds()))
+    static Duration blockTime(final PlannedRow row, final ForkTiming timing, final ConfiguredTransport transport) {
+        return timing.measuredTime()
+                .plus(timing.fixedWarmUp())
+                .plus(WindowOffsets.of(row, timing).mean(row.rounds()))
                 .plus(BLOCK_OVERHEAD)
                 .plus(transport.managedProcess().isPresent() ? SERVER_START : Duration.ZERO);
     }

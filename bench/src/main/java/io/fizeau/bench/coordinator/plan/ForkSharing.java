@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.plan;
 
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
@@ -17,11 +16,11 @@ public final class ForkSharing {
 
     /** Returns the rows of each fork, in the given order. With {@code -prof}, no fork is shared: a profiler may cover all of it. */
     public static List<List<PlannedRow>> forks(
-            final List<PlannedRow> rows, final Function<PlannedRow, JmhArguments> jmh) {
+            final List<PlannedRow> rows, final Function<PlannedRow, ForkPlan> plans) {
         final Map<ForkKey, List<PlannedRow>> forks = new LinkedHashMap<>();
         for (final PlannedRow row : rows) {
             final Map<String, String> params = new HashMap<>(row.params());
-            if (jmh.apply(row).options().getProfilers().isEmpty()) {
+            if (plans.apply(row).options().getProfilers().isEmpty()) {
                 Suites.forPlanning(row.benchmark()).sharedForkParameter().ifPresent(params::remove);
             }
             forks.computeIfAbsent(new ForkKey(row.benchmark(), params), any -> new ArrayList<>())

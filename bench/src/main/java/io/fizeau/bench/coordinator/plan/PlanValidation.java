@@ -7,7 +7,6 @@ import io.fizeau.bench.common.pin.CpuRequest;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
@@ -51,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.runner.options.Options;
 
 /**
  * Validation that rejects every option that would have no effect. An option that changes the placement or the network
@@ -350,12 +350,12 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
     }
 
     /** Rejects a row that {@code --flamegraph} cannot profile. */
-    void checkProfiling(final PlannedRow row, final JmhArguments jmh) {
+    void checkProfiling(final PlannedRow row, final Options options) {
         final Suite suite = Suites.forPlanning(row.benchmark());
         FLAMEGRAPH.rejectIf(
                 request.server().isExternal(),
                 "cannot profile a server that this run does not start: use --hosts instead of --server");
-        ExperimentValidation.checkFlameGraph(jmh.options());
+        ExperimentValidation.checkFlameGraph(options);
         FLAMEGRAPH.rejectIf(
                 !suite.countsMessageCosts(),
                 "does not apply to suite " + suite.label()

@@ -1,8 +1,6 @@
 package io.fizeau.bench.coordinator.plan;
 
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.engine.PlannedRow;
-import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
@@ -11,14 +9,14 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Quantity;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.run.PlannedTimes;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -31,7 +29,7 @@ import java.util.stream.Stream;
 record RowNotes(
         List<PlannedRow> rows,
         NetworkPath path,
-        Function<PlannedRow, JmhArguments> jmh,
+        Function<PlannedRow, ForkPlan> forks,
         Function<PlannedRow, Transports> registry) {
 
     /** A part of one further period hardly changes the mean of so many. */
@@ -39,7 +37,7 @@ record RowNotes(
 
     /** Returns one sentence for each note. */
     List<String> all() {
-        return Stream.of(settlingNotes(), pathTimeNotes(), excerptNotes(), streamNotes(), orderNotes())
+        return Stream.of(timeNotes(), excerptNotes(), streamNotes(), orderNotes())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -49,7 +47,8 @@ record RowNotes(
         return rows.stream()
                 .flatMap(row -> {
                     final long periodMs = path.ofRow(row.params()).period().toMillis();
-                    final long measuredMs = jmh.apply(row).measurementTime().convertTo(TimeUnit.MILLISECONDS);
+                    final long measuredMs =
+                            forks.apply(row).timing().measurementTime().toMillis();
                     return periodMs == 0 || measuredMs % periodMs == 0 || measuredMs > MIN_AVERAGED_PERIODS * periodMs
                             ? Stream.empty()
                             : Stream.of("the rate repeats after " + NumberFormats.duration(periodMs * 1e6)
@@ -94,41 +93,16 @@ record RowNotes(
                 .toList();
     }
 
-    /** States the longest time that a row needs for its steady state, and whether rows lack theirs. */
-    private List<String> settlingNotes() {
-        long neededSeconds = 0;
-        int shortCount = 0;
-        for (final PlannedRow row : rows) {
-            final Duration time = Suites.forPlanning(row.benchmark()).settlingTime(row.params());
-            final JmhArguments arguments = jmh.apply(row);
-            neededSeconds =
-                    Math.max(neededSeconds, time.toSeconds() * arguments.measurementIterations() * row.rounds());
-            shortCount += arguments.measurementTime().convertTo(TimeUnit.MILLISECONDS) < time.toMillis() ? 1 : 0;
-        }
-        if (shortCount > 0) {
-            return List.of(shortCount + " of " + NumberFormats.pluralize(rows.size(), "row")
-                    + " will get no verdict: the steady state needs --duration " + neededSeconds + "s.");
-        }
-        return neededSeconds == 0
-                ? List.of()
-                : List.of("the steady state of the queues needs up to " + neededSeconds
-                        + " s per row, which the plan includes.");
-    }
-
-    /** States what the rows need whose times the user has set too short for their path. */
-    private List<String> pathTimeNotes() {
-        final List<IterationTimes> unmet = new ArrayList<>();
-        for (final PlannedRow row : rows) {
-            final Suite suite = Suites.forPlanning(row.benchmark());
-            final IterationTimes needed = suite.minPathTimes(path.ofRow(row.params()), row.params());
-            if (!jmh.apply(row).fixedTimes(suite).covers(needed)) {
-                unmet.add(needed);
-            }
-        }
+    /** States what the rows require that have less. */
+    private List<String> timeNotes() {
+        final List<PlannedTimes> unmet = rows.stream()
+                .map(row -> forks.apply(row).timing().stored())
+                .filter(times -> times.isTooShort(Duration.ZERO))
+                .toList();
         return unmet.stream()
-                .reduce(IterationTimes::atLeast)
-                .map(needed -> unmet.size() + " of " + NumberFormats.pluralize(rows.size(), "row")
-                        + " may be too short for congestion control to reach a steady state: " + needed.advice() + '.')
+                .max(Comparator.comparing(times -> times.minWarmUp().plus(times.minMeasurement())))
+                .map(times -> unmet.size() + " of " + NumberFormats.pluralize(rows.size(), "row")
+                        + " may be too short for a steady state: use '-- " + times.requiredOptions() + "'.")
                 .stream()
                 .toList();
     }

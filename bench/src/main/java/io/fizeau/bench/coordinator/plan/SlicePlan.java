@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.plan;
 
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
@@ -44,7 +43,7 @@ public record SlicePlan(
     static SlicePlan of(
             final SuiteRequest request,
             final List<List<PlannedRow>> scenarios,
-            final Function<PlannedRow, JmhArguments> jmh,
+            final Function<PlannedRow, ForkPlan> forks,
             final Function<PlannedRow, Transports> registries) {
         if (!request.isSliced()) {
             return NONE;
@@ -53,13 +52,15 @@ public record SlicePlan(
         final Map<PlannedRow, String> exclusionReasons = new HashMap<>();
         final Map<String, List<String>> suitesByStatus = new LinkedHashMap<>();
         for (final List<PlannedRow> rows : scenarios) {
-            Optional<String> exclusionReason = Slicing.exclusionReason(request, rows.get(0), jmh.apply(rows.get(0)))
+            Optional<String> exclusionReason = Slicing.exclusionReason(
+                            request, rows.get(0), forks.apply(rows.get(0)).options())
                     .or(() -> Optional.of("nothing to compare").filter(reason -> rows.size() == 1));
             if (exclusionReason.isEmpty()) {
                 rows.forEach(row -> exclusionReason(row, registries.apply(row))
                         .ifPresentOrElse(
                                 reason -> exclusionReasons.put(row, reason),
-                                () -> slicedRows.put(row, Slicing.of(row, jmh.apply(row)))));
+                                () -> slicedRows.put(
+                                        row, Slicing.of(forks.apply(row).timing()))));
                 if (rows.stream().filter(slicedRows::containsKey).count() < 2) {
                     rows.forEach(slicedRows::remove);
                     exclusionReason = Optional.of("a transport cannot be suspended");

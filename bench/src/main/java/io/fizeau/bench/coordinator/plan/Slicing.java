@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.plan;
 
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.SliceTime;
@@ -8,7 +7,7 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.runner.options.Options;
 
 /**
  * The JMH iterations of a time-sliced fork. Immutable.
@@ -35,36 +34,34 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
     private static final int SERVER_WARM_UP_SLICES = 2;
 
     /** Returns the slicing of a row's fork. The slices add up to the fork's measurement time. */
-    public static Slicing of(final PlannedRow row, final JmhArguments jmh) {
-        return of(row, jmh, MIN_SLICE);
+    public static Slicing of(final ForkTiming timing) {
+        return of(timing, MIN_SLICE);
     }
 
     /** Returns the slicing of a server that short slices would distort. */
-    public static Slicing inBlocks(final PlannedRow row, final JmhArguments jmh) {
-        return of(row, jmh, MIN_BLOCK);
+    public static Slicing inBlocks(final ForkTiming timing) {
+        return of(timing, MIN_BLOCK);
     }
 
-    private static Slicing of(final PlannedRow row, final JmhArguments jmh, final Duration minSlice) {
-        final Suite suite = Suites.forPlanning(row.benchmark());
-        final long iterationNs = jmh.measurementTime().convertTo(TimeUnit.NANOSECONDS);
-        final int slicesPerIteration = SliceTime.count(Duration.ofNanos(iterationNs), minSlice);
-        final int slices = slicesPerIteration * jmh.measurementIterations();
-        final Duration warmUp = Duration.ofNanos(jmh.warmupTime(suite).convertTo(TimeUnit.NANOSECONDS));
-        final boolean isAdaptive = !jmh.warmUpLimit().isZero();
-        final int warmUpSlices = jmh.isBlock() ? SERVER_WARM_UP_SLICES : WARM_UP_SLICES;
+    private static Slicing of(final ForkTiming timing, final Duration minSlice) {
+        final long iterationNs = timing.measurementTime().toNanos();
+        final int slicesPerIteration = SliceTime.count(timing.measurementTime(), minSlice);
+        final int slices = slicesPerIteration * timing.measurementCount();
+        final boolean isAdaptive = !timing.warmUpLimit().isZero();
+        final int warmUpSlices = timing.isBlock() ? SERVER_WARM_UP_SLICES : WARM_UP_SLICES;
         // The slice boundaries and the adaptive warm-up take most of a fork's warm-up time, so its slices are
         // shortened.
-        final long divisor = jmh.isBlock() ? warmUpSlices : 5L * warmUpSlices;
+        final long divisor = timing.isBlock() ? warmUpSlices : 5L * warmUpSlices;
         return new Slicing(
-                isAdaptive ? warmUpSlices : jmh.warmupIterations(suite),
-                isAdaptive ? warmUp.multipliedBy(jmh.warmupIterations(suite)).dividedBy(divisor) : warmUp,
+                isAdaptive ? warmUpSlices : timing.warmUpCount(),
+                isAdaptive ? timing.fixedWarmUp().dividedBy(divisor) : timing.warmUpTime(),
                 slices,
                 Duration.ofNanos(iterationNs / slicesPerIteration),
                 iterationNs >= MIN_INTERVAL.toNanos() ? slicesPerIteration : slices);
     }
 
     /** Returns why a row of an experiment cannot be sliced; empty if it can. */
-    static Optional<String> exclusionReason(final SuiteRequest request, final PlannedRow row, final JmhArguments jmh) {
+    static Optional<String> exclusionReason(final SuiteRequest request, final PlannedRow row, final Options options) {
         final Suite suite = Suites.forPlanning(row.benchmark());
         final String reason;
         if (suite.linkUse().isRequired() || row.params().containsKey(Params.IMPAIR)) {
@@ -75,8 +72,7 @@ public record Slicing(int warmUpSlices, Duration warmUpTime, int slices, Duratio
             reason = "slices distort timers and queues";
         } else if (request.usesHosts() || request.server().isExternal()) {
             reason = "remote server";
-        } else if (!jmh.options().getProfilers().isEmpty()
-                || jmh.options().shouldDoGC().orElse(false)) {
+        } else if (!options.getProfilers().isEmpty() || options.shouldDoGC().orElse(false)) {
             reason = "-prof and -gc act on every iteration";
         } else {
             return Optional.empty();

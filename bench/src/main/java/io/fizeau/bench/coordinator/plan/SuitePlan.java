@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.plan;
 
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
  * The rows of Fizeau's suites, and the settings of their forks. Immutable.
  *
  * @param rows the rows of the schedule, by variant and transport.
- * @param jmhByRow the JMH options of the forks of each row.
+ * @param forks how the forks of each row run.
  * @param threads the CPUs and wait strategies of the rows that have a layout and will run on this host.
  * @param notes a sentence for each setting that applies to less than the user may expect.
  */
@@ -42,7 +41,7 @@ public record SuitePlan(
         Optional<LinkKind> link,
         PlannedWorkload workload,
         SlicePlan slices,
-        Map<PlannedRow, JmhArguments> jmhByRow,
+        Map<PlannedRow, ForkPlan> forks,
         Map<PlannedRow, ThreadSummary> threads,
         List<String> notes)
         implements RowPlan {
@@ -52,19 +51,24 @@ public record SuitePlan(
         skipped = Collections.unmodifiableMap(new LinkedHashMap<>(skipped));
         comparableMetrics = Collections.unmodifiableSet(new LinkedHashSet<>(comparableMetrics));
         transports = List.copyOf(transports);
-        jmhByRow = Map.copyOf(jmhByRow);
+        forks = Map.copyOf(forks);
         threads = Collections.unmodifiableMap(new LinkedHashMap<>(threads));
         notes = List.copyOf(notes);
     }
 
-    /** Returns the JMH options of a row's forks. */
-    public JmhArguments jmh(final PlannedRow row) {
-        return Objects.requireNonNull(jmhByRow.get(row), row.benchmark());
+    /** Returns how a row's forks run. */
+    public ForkPlan fork(final PlannedRow row) {
+        return Objects.requireNonNull(forks.get(row), row.benchmark());
+    }
+
+    /** Returns the times of a row's forks. */
+    public ForkTiming timing(final PlannedRow row) {
+        return fork(row).timing();
     }
 
     @Override
     public int forkCount() {
-        return ForkSharing.forks(rows, this::jmh).stream()
+        return ForkSharing.forks(rows, this::fork).stream()
                 .mapToInt(fork -> fork.get(0).rounds())
                 .sum();
     }
@@ -111,7 +115,7 @@ public record SuitePlan(
                 link.filter(kind -> new LinkRequirements(pair, false).needsLink()),
                 workload,
                 new SlicePlan(slicings, Map.of(), slices.description()),
-                Map.of(pair.get(0), jmh(row), pair.get(1), jmh(row)),
+                Map.of(pair.get(0), fork(row), pair.get(1), fork(row)),
                 Map.of(),
                 List.of());
     }

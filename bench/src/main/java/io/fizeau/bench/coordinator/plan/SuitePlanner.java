@@ -7,10 +7,10 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PCAP;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TAIL_DURATION;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
@@ -20,8 +20,6 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.fork.fixture.BackgroundTraffic;
 import io.fizeau.bench.fork.fixture.IterationExtension;
-import io.fizeau.bench.fork.fixture.IterationTimes;
-import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.ThreadSummary;
 import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.load.Arrivals;
@@ -32,13 +30,11 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,9 +44,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.openjdk.jmh.runner.options.Options;
 
 /**
  * Expands an experiment into rows: the cross product of its variants, benchmarks, transports and parameters. The plan
@@ -58,36 +54,9 @@ import java.util.stream.Stream;
  * experiment. Immutable.
  */
 public final class SuitePlanner implements RowCatalog {
-    /** The estimated time of a fork outside its iterations: two JVM starts and the verification passes. */
-    public static final Duration FORK_OVERHEAD = Duration.ofMillis(2_200);
-
-    /**
-     * The typical duration of the adaptive warm-up of a time-sliced closed-loop or streaming fork, including the
-     * switches between slices. With a fixed warm-up, a fork waits about as long for the JIT compilers.
-     */
-    private static final Duration SLICED_WARM_UP_ESTIMATE = Duration.ofSeconds(3);
-
-    /**
-     * What the adaptive warm-up of a plug-in takes in addition, because the JIT compilers work much longer on a library. In the
-     * reference runs, {@code tcp-nio} settles within 2 s, Netty within 7 s, and gRPC after 8 s or never.
-     */
-    private static final Duration PLUGIN_WARM_UP_ESTIMATE = Duration.ofSeconds(6);
-
-    /** The time up to which a fork is extended to cover a whole trace. */
-    private static final Duration MAX_DEFAULT_REPLAY_TIME = Duration.ofSeconds(30);
-
-    /** The round trips of a fork outside its iterations: the handshake, the verification passes and the control messages. */
-    private static final int SETUP_ROUND_TRIPS = 20;
-    /** What an unsliced fork adds: it waits for the JIT compilers, or sets up its link and reads the counters. */
-    private static final Duration UNSLICED_OVERHEAD = Duration.ofSeconds(2);
 
     /** A rate that a link emulator on a slow host, and TCP under heavy loss, can sustain. */
     private static final String DEFAULT_RATE_OVER_LINK = "500";
-
-    /** A row that needs a longer iteration is measured that long only on request. */
-    private static final Duration MAX_DEFAULT_SETTLING_TIME = Duration.ofMinutes(2);
-
-    private static final double MS_PER_SECOND = 1e3;
 
     private final BenchmarkCatalog catalog;
     private final Function<PlannedVariant, Transports> registries;
@@ -135,35 +104,22 @@ public final class SuitePlanner implements RowCatalog {
         rows.forEach(row -> validation.checkParams(row, registry.apply(row)));
         PortValidation.check(experiment, request, rows, row -> SlicePlan.transport(row, registry));
 
-        final Map<PlannedRow, JmhArguments> jmhByRow =
-                jmhByRow(benchmarks, rows, request.path(), experiment.get(DURATION));
-        jmhByRow.replaceAll((row, arguments) -> SlicePlan.transport(row, registry)
-                .map(Suites.forPlanning(row.benchmark())::primingTime)
-                .map(time -> arguments.withPriming(Suites.forPlanning(row.benchmark()), time))
-                .orElse(arguments));
-        jmhByRow.forEach((row, arguments) -> ExperimentException.check(
-                ExperimentYaml.JMH,
-                () -> JmhArguments.checkRow(
-                        arguments.options(),
-                        row.benchmark(),
-                        catalog.params(row.benchmark()),
-                        row.params(),
-                        arguments.maxIterationTime(Suites.forPlanning(row.benchmark())))));
-        final Function<PlannedRow, JmhArguments> jmh = row -> Objects.requireNonNull(jmhByRow.get(row));
+        final Map<PlannedRow, ForkPlan> forks = forks(experiment, benchmarks, rows, registry);
+        final Function<PlannedRow, ForkPlan> fork = row -> Objects.requireNonNull(forks.get(row));
         final List<List<PlannedRow>> scenarios = TransportRows.scenarios(rows, request.variants());
-        final SlicePlan slices = SlicePlan.of(request, scenarios, jmh, registry);
+        final SlicePlan slices = SlicePlan.of(request, scenarios, fork, registry);
         final Schedule schedule = new Schedule(
                 scenarios,
                 rows.stream().mapToInt(PlannedRow::rounds).max().orElseThrow(),
                 experiment.get(SEED),
-                forkTimes(rows, request.path(), jmh, slices, registry),
+                new ForkEstimates(request.path(), fork, slices, registry).of(rows),
                 slices.slicedRows().keySet(),
                 slices.withForeignProcess(registry),
                 slices.exclusionReasons());
 
         final Optional<LinkKind> link = request.usesHosts() ? Optional.empty() : link(experiment, rows, host);
         if (experiment.get(FLAMEGRAPH)) {
-            rows.forEach(row -> validation.checkProfiling(row, jmh.apply(row)));
+            rows.forEach(row -> validation.checkProfiling(row, fork.apply(row).options()));
         }
         return new SuitePlan(
                 rows,
@@ -175,12 +131,12 @@ public final class SuitePlanner implements RowCatalog {
                 link,
                 workload,
                 slices,
-                jmhByRow,
+                forks,
                 request.isRemote() || request.usesHosts() ? Map.of() : threads(rows, registry),
                 Stream.of(
                                 links.notes(),
                                 validation.partialOptionWarnings(),
-                                new RowNotes(rows, request.path(), jmh, registry).all())
+                                new RowNotes(rows, request.path(), fork, registry).all())
                         .flatMap(List::stream)
                         .toList());
     }
@@ -327,85 +283,41 @@ public final class SuitePlanner implements RowCatalog {
         return params;
     }
 
-    /** Returns the JMH options of each row. A time that the user has not set is at least what the row needs. */
-    private static Map<PlannedRow, JmhArguments> jmhByRow(
+    private Map<PlannedRow, ForkPlan> forks(
+            final Experiment experiment,
             final List<SelectedBenchmark> benchmarks,
             final List<PlannedRow> rows,
-            final NetworkPath path,
-            final Duration duration) {
+            final Function<PlannedRow, Transports> registry) {
+        final Duration duration = experiment.get(DURATION);
         DURATION.rejectIf(
                 !duration.isZero() && benchmarks.stream().allMatch(SelectedBenchmark::hasExplicitIterationTime),
                 "cannot be combined with JMH's -r: both set the measured time");
-        final Map<PlannedRow, JmhArguments> jmhByRow = new HashMap<>();
+        final Map<String, TimingRules> rulesByBenchmark = new HashMap<>();
         for (final SelectedBenchmark benchmark : benchmarks) {
-            final JmhArguments jmh = jmh(benchmark, duration);
-            final SuiteSettings selected = SuiteSettings.merge(benchmark.selections().stream());
-            final boolean isWarmUpSet = !selected.warmup().isZero() || JmhArguments.contains(selected.jmh(), "-w");
-            final boolean isMeasurementSet = !duration.isZero() || benchmark.hasExplicitIterationTime();
-            for (final PlannedRow row : rows) {
-                if (row.benchmark().equals(benchmark.benchmark())) {
-                    final IterationTimes times = minTimes(benchmark.suite(), row, path.ofRow(row.params()));
-                    final JmhArguments lengthened = jmh.withMinTimes(new IterationTimes(
-                            isWarmUpSet ? Duration.ZERO : times.warmUp(),
-                            isMeasurementSet ? Duration.ZERO : times.measurement()));
-                    final JmhArguments ofFork =
-                            isMeasurementSet ? lengthened : lengthened.onChangingRate(path.ofRow(row.params()));
-                    jmhByRow.put(
-                            row,
-                            WorkloadLabel.isRequest(row.params())
-                                    ? FixedRequestRows.jmh(benchmark, ofFork, !duration.isZero())
-                                    : ofFork);
-                }
-            }
+            final Options options = ExperimentException.attributeTo(
+                    ExperimentYaml.JMH,
+                    () -> JmhArguments.parse(
+                            JmhArguments.withFirstValues(benchmark.settings().jmh())));
+            rulesByBenchmark.put(
+                    benchmark.benchmark(),
+                    new TimingRules(benchmark, options, duration, experiment.get(ExperimentKeys.SLO)));
         }
-        return jmhByRow;
-    }
-
-    private static IterationTimes minTimes(final Suite suite, final PlannedRow row, final NetworkPath path) {
-        final Duration settlingTime = suite.settlingTime(row.params());
-        final IterationTimes times = suite.pathTimes(path, row.params());
-        return settlingTime.compareTo(MAX_DEFAULT_SETTLING_TIME) > 0
-                ? times
-                : times.atLeast(new IterationTimes(Duration.ZERO, settlingTime));
-    }
-
-    /**
-     * Returns a benchmark's JMH options. The preset's measurement time is extended to cover a trace, or the rare pauses
-     * that make the tail of an open loop.
-     *
-     * @param duration the measured time of a row; zero if the user has set none.
-     */
-    private static JmhArguments jmh(final SelectedBenchmark benchmark, final Duration duration) {
-        final SuiteSettings settings = benchmark.settings();
-        final List<String> arguments =
-                ExperimentException.attributeTo("jmh", () -> JmhArguments.withFirstValues(settings.jmh()));
-        final JmhArguments jmh =
-                ExperimentException.attributeTo("jmh", () -> JmhArguments.parse(arguments, settings.warmup()));
-        final double iterations = (double) settings.rounds() * jmh.measurementIterations();
-        final long timeMs = (long)
-                Math.ceil(duration.isZero() ? minIterationMs(benchmark, iterations) : duration.toMillis() / iterations);
-        if (benchmark.hasExplicitIterationTime()
-                || (duration.isZero() && timeMs <= jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS))) {
-            return jmh;
+        final Map<PlannedRow, ForkPlan> forks = new HashMap<>();
+        for (final PlannedRow row : rows) {
+            final TimingRules rules = Objects.requireNonNull(rulesByBenchmark.get(row.benchmark()));
+            final ForkTiming timing =
+                    rules.of(row, experiment.path().ofRow(row.params()), SlicePlan.transport(row, registry));
+            ExperimentException.check(
+                    ExperimentYaml.JMH,
+                    () -> JmhArguments.checkRow(
+                            rules.options(),
+                            row.benchmark(),
+                            catalog.params(row.benchmark()),
+                            row.params(),
+                            timing.maxIterationTime()));
+            forks.put(row, new ForkPlan(rules.options(), timing));
         }
-
-        arguments.addAll(List.of("-r", timeMs % 1_000 == 0 ? timeMs / 1_000 + "s" : timeMs + "ms"));
-        return JmhArguments.parse(arguments, settings.warmup());
-    }
-
-    private static double minIterationMs(final SelectedBenchmark benchmark, final double iterationsPerRow) {
-        if (!benchmark.workload().hasTrace()) {
-            return benchmark.suite().equals(TransportSuites.OPEN_LOOP)
-                    ? TAIL_DURATION.toMillis() / iterationsPerRow
-                    : 0;
-        }
-        long replayMs = 0;
-        for (final PlannedSizes sizes : benchmark.workload().sizes()) {
-            for (final String rate : benchmark.settings().rates()) {
-                replayMs = Math.max(replayMs, sizes.replayTime(rate).toMillis());
-            }
-        }
-        return (double) Math.min(replayMs, MAX_DEFAULT_REPLAY_TIME.toMillis());
+        return forks;
     }
 
     /**
@@ -449,82 +361,5 @@ public final class SuitePlanner implements RowCatalog {
         final Map<PlannedRow, ConfiguredTransport> rows = new LinkedHashMap<>();
         rowsBySpec.values().forEach(rows::putAll);
         return rows;
-    }
-
-    private static Map<PlannedRow, Duration> forkTimes(
-            final List<PlannedRow> rows,
-            final NetworkPath runPath,
-            final Function<PlannedRow, JmhArguments> jmh,
-            final SlicePlan slices,
-            final Function<PlannedRow, Transports> registry) {
-        final Map<PlannedRow, Duration> times = new HashMap<>();
-        for (final PlannedRow row : rows) {
-            final Slicing slicing = slices.slicedRows().get(row);
-            final NetworkPath path = runPath.ofRow(row.params());
-            final Duration forkTime = slicing == null
-                    ? iterationTime(row, path, jmh.apply(row)).plus(unslicedOverhead(row, path, jmh.apply(row)))
-                    : slicedTime(slicing);
-            times.put(
-                    row,
-                    jmh.apply(row).isBlock()
-                            ? FixedRequestRows.blockTime(
-                                    row,
-                                    jmh.apply(row),
-                                    SlicePlan.transport(row, registry).orElseThrow())
-                            : forkTime.plus(FORK_OVERHEAD).plus(pluginWarmUp(row, jmh.apply(row), registry)));
-        }
-        for (final List<PlannedRow> shared : ForkSharing.forks(rows, jmh)) {
-            final PlannedRow first = shared.get(0);
-            final Duration overhead =
-                    FORK_OVERHEAD.plus(unslicedOverhead(first, runPath.ofRow(first.params()), jmh.apply(first)));
-            final Duration saving = overhead.minus(overhead.dividedBy(shared.size()));
-            shared.forEach(row -> times.merge(row, saving, Duration::minus));
-        }
-        return times;
-    }
-
-    private static Duration pluginWarmUp(
-            final PlannedRow row, final JmhArguments jmh, final Function<PlannedRow, Transports> registry) {
-        final Duration timeToLimit = jmh.warmUpLimit().minus(SLICED_WARM_UP_ESTIMATE);
-        final boolean isPlugin = SlicePlan.transport(row, registry)
-                .map(ConfiguredTransport::transport)
-                .filter(PluginLoader::isPlugin)
-                .isPresent();
-        return isPlugin && !timeToLimit.isNegative()
-                ? Collections.min(List.of(PLUGIN_WARM_UP_ESTIMATE, timeToLimit))
-                : Duration.ZERO;
-    }
-
-    private static Duration unslicedOverhead(final PlannedRow row, final NetworkPath path, final JmhArguments jmh) {
-        if (!jmh.warmUpLimit().isZero()
-                && path.isFast()
-                && Collections.disjoint(row.params().keySet(), List.of(Params.RATE, Params.IMPAIR))) {
-            return Duration.ZERO; // the estimate of the adaptive warm-up covers a closed loop on loopback
-        }
-        return path.roundTrip().multipliedBy(SETUP_ROUND_TRIPS).plus(UNSLICED_OVERHEAD);
-    }
-
-    private static Duration slicedTime(final Slicing slicing) {
-        return slicing.sliceTime()
-                .multipliedBy(slicing.slices())
-                .plus(slicing.warmUpTime().multipliedBy(slicing.warmUpSlices()))
-                .plus(SLICED_WARM_UP_ESTIMATE);
-    }
-
-    private static Duration iterationTime(final PlannedRow row, final NetworkPath path, final JmhArguments jmh) {
-        final Suite suite = Suites.forPlanning(row.benchmark());
-        final Duration extension = suite.minIterationTime(path, row.params())
-                .minusMillis(jmh.measurementTime().convertTo(TimeUnit.MILLISECONDS));
-        final Duration plannedDuration = jmh.forkTime(suite)
-                .plus(WindowOffsets.of(row, jmh).mean(row.rounds()))
-                .plus(extension.isNegative() ? Duration.ZERO : extension.multipliedBy(jmh.measurementIterations()));
-        final String rate = row.params().get(Params.RATE);
-        if (rate == null) {
-            return plannedDuration;
-        }
-        // An iteration cannot end before its first message is sent.
-        final double ratePerSecond = Math.max(Arrivals.MIN_RATE_PER_SECOND, Arrivals.parseRate(rate));
-        final Duration minDuration = Duration.ofMillis((long) (jmh.iterations(suite) * MS_PER_SECOND / ratePerSecond));
-        return plannedDuration.compareTo(minDuration) > 0 ? plannedDuration : minDuration;
     }
 }

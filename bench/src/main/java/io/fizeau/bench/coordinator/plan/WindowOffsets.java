@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.plan;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TAIL_DURATION;
 
 import io.fizeau.bench.common.workload.ReplayTrace;
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
@@ -22,14 +21,14 @@ public record WindowOffsets(Duration range) {
     private static final int MIN_PERIODS = 3;
 
     /** Returns the offsets of a row's forks, which are zero for a trace and in other suites than {@code openloop}. */
-    public static WindowOffsets of(final PlannedRow row, final JmhArguments jmh) {
+    public static WindowOffsets of(final PlannedRow row, final ForkTiming timing) {
         final Suite suite = Suites.forPlanning(row.benchmark());
         if (!suite.equals(TransportSuites.OPEN_LOOP)
-                || jmh.warmupIterations(suite) == 0
+                || timing.warmUpCount() == 0
                 || ReplayTrace.rowCountOf(row.params()).isPresent()) {
             return new WindowOffsets(Duration.ZERO);
         }
-        final long windowMs = jmh.totalMeasurementTime().toMillis();
+        final long windowMs = timing.measuredTime().toMillis();
         final long periodMs = Math.min(windowMs * row.rounds(), TAIL_DURATION.toMillis()) / MIN_PERIODS;
         // Short windows must cover that period together. Long ones move too, because of even longer periods.
         return new WindowOffsets(Duration.ofMillis(Math.max(periodMs - windowMs, windowMs / MIN_PERIODS)));

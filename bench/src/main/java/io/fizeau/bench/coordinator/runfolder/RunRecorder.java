@@ -204,9 +204,13 @@ public final class RunRecorder implements RunWriter {
         skipped.add(new SkippedTransport(row.name(), row.scenarioLabel() + " failed repeatedly: " + reason));
     }
 
-    /** Records the current state of a sweep. The state is written to the manifest with the next fork. */
-    public void onSweep(final SweepEntry state) {
+    /** Records the current state of a sweep, and what it has concluded from the last fork, if there is one. */
+    public void onSweep(final SweepEntry state, final Map<Note, String> notesOfLastFork) {
         sweep = state;
+        if (!notesOfLastFork.isEmpty()) {
+            forks.get(forks.size() - 1).notes().putAll(notesOfLastFork);
+        }
+        tryWrite(this::writeInterimManifest);
     }
 
     @Override

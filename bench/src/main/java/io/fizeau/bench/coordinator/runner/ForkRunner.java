@@ -7,9 +7,10 @@ import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.common.stall.SafepointLog;
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.link.RunLink;
+import io.fizeau.bench.coordinator.plan.ForkPlan;
 import io.fizeau.bench.coordinator.plan.ForkSharing;
+import io.fizeau.bench.coordinator.plan.ForkTiming;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.plan.WindowOffsets;
@@ -23,8 +24,8 @@ import io.fizeau.bench.engine.JobControl;
 import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.SlicedFork;
-import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
+import io.fizeau.bench.fork.fixture.Priming;
 import io.fizeau.bench.fork.fixture.RequestTrial;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.FlameGraphProfiler;
@@ -48,6 +49,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +99,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     public static final List<String> SHORT_SHUTDOWN =
             List.of(JmhJson.SHUTDOWN_OPTION + "=1", JmhJson.SHUTDOWN_OPTION + ".step=1");
 
-    private final Function<PlannedRow, JmhArguments> jmhByRow;
+    private final Function<PlannedRow, ForkPlan> forks;
     private final RunFolder folder;
     private final RunLink link;
     private final ForkLaunch launch;
@@ -110,19 +112,19 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     /**
      * Creates a runner.
      *
-     * @param jmhByRow returns the JMH options of a row's forks.
+     * @param forks returns how a row's forks run.
      * @param folder receives logs and histograms.
      * @param link the link that the forks use; the caller keeps ownership.
      * @param clients measure the rows with a fixed request; all variants share them, and the caller keeps ownership.
      */
     public ForkRunner(
-            final Function<PlannedRow, JmhArguments> jmhByRow,
+            final Function<PlannedRow, ForkPlan> forks,
             final RunFolder folder,
             final RunLink link,
             final ForkLaunch launch,
             final WarmClients clients) {
         this.clients = clients;
-        this.jmhByRow = jmhByRow;
+        this.forks = forks;
         this.folder = folder;
         this.link = link;
         this.launch = launch;
@@ -144,7 +146,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     public Map<PlannedRow, ForkOutcome> runShared(
             final List<PlannedRow> rows, final ToIntFunction<PlannedRow> indexOf, final int round) {
         final PlannedRow row = rows.get(0);
-        final SharedFork fork = new SharedFork(ForkSharing.forks(rows, jmhByRow).get(0));
+        final SharedFork fork = new SharedFork(ForkSharing.forks(rows, forks).get(0));
         final List<Integer> indexes =
                 fork.rows().stream().map(indexOf::applyAsInt).toList();
         final Options options =
@@ -229,8 +231,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     @Override
     public GroupMember launchSliced(final PlannedRow row, final int index, final Runnable idleTask) throws IOException {
         final boolean isBlock = clients.usesBlocks(row);
-        final Slicing slicing =
-                isBlock ? Slicing.inBlocks(row, jmhByRow.apply(row)) : Slicing.of(row, jmhByRow.apply(row));
+        final Slicing slicing = isBlock ? Slicing.inBlocks(timing(row)) : Slicing.of(timing(row));
         final SliceSettings settings = new SliceSettings(
                 slicing.warmUpSlices(),
                 slicing.slicesPerInterval(),
@@ -238,9 +239,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 notes.directory().resolve(index + ".sock"));
         final ChainedOptionsBuilder options = options(row, List.of(index), 0, Optional.of(settings))
                 .warmupIterations(slicing.warmUpSlices())
-                .warmupTime(timeValue(slicing.warmUpTime()))
+                .warmupTime(ForkTiming.timeValue(slicing.warmUpTime()))
                 .measurementIterations(slicing.slices())
-                .measurementTime(timeValue(slicing.sliceTime()))
+                .measurementTime(ForkTiming.timeValue(slicing.sliceTime()))
                 .timeout(TimeValue.seconds(SLICED_ITERATION_TIMEOUT.toSeconds()));
         final RunningFork.ForkOutcomeFactory outcomes = outcomeFactory(row, notes.file(index));
         final Duration timeout = forkTimeout(row);
@@ -286,12 +287,6 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         return WorkloadLabel.isRequest(row.params()) && clients.useBlocks(row);
     }
 
-    private static TimeValue timeValue(final Duration time) {
-        return time.equals(Duration.ofMillis(time.toMillis()))
-                ? TimeValue.milliseconds(time.toMillis())
-                : TimeValue.nanoseconds(time.toNanos());
-    }
-
     @Override
     public void close() {
         notes.close();
@@ -300,6 +295,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private RunningFork.ForkOutcomeFactory outcomeFactory(final PlannedRow row, final Path notesFile) {
         return (result, failure, startedAt) -> {
             final ForkReport report = ForkReport.take(notesFile);
+            report.putAll(timing(row).stored().note());
             if (result != null) {
                 report.putAll(libraryNotes.computeIfAbsent(row, this::readLibraryNotes));
             }
@@ -327,18 +323,14 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     private ChainedOptionsBuilder baseOptions(final PlannedRow row, final List<String> extraJvmArgs) {
-        final JmhArguments jmh = jmhByRow.apply(row);
         final Suite suite = Suites.forPlanning(row.benchmark());
-        final ChainedOptionsBuilder options = new OptionsBuilder()
-                .parent(jmh.options())
+        final ChainedOptionsBuilder options = timing(row)
+                .applyTo(new OptionsBuilder())
+                .parent(forks.apply(row).options())
                 .include('^' + Pattern.quote(row.benchmark()) + '$')
                 .forks(1)
                 .warmupForks(0)
                 .shouldFailOnError(true)
-                .warmupIterations(jmh.warmupIterations(suite))
-                .warmupTime(jmh.warmupTime(suite))
-                .measurementIterations(jmh.measurementIterations())
-                .measurementTime(jmh.measurementTime())
                 .jvm(launch.java(row.benchmark()))
                 .jvmArgsPrepend(prependedJvmArgs(row))
                 .jvmArgs(Stream.concat(launch.jvmArgs(row.benchmark()).stream(), extraJvmArgs.stream())
@@ -381,7 +373,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         // next slice.
 
         if (sliceSettings.isEmpty()
-                && jmhByRow.apply(row).options().getProfilers().stream()
+                && forks.apply(row).options().getProfilers().stream()
                         .noneMatch(profiler -> profiler.getKlass().equals("gc"))) {
             options.addProfiler(GCProfiler.class);
         }
@@ -397,42 +389,39 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
      */
     private Duration iterationTimeout(final PlannedRow row) {
         final org.openjdk.jmh.util.Optional<TimeValue> userTimeout =
-                jmhByRow.apply(row).options().getTimeout();
+                forks.apply(row).options().getTimeout();
         return userTimeout.hasValue()
                 ? Duration.ofMillis(userTimeout.get().convertTo(TimeUnit.MILLISECONDS))
-                : jmhByRow.apply(row)
-                        .maxIterationTime(Suites.forPlanning(row.benchmark()))
+                : timing(row)
+                        .maxIterationTime()
                         .plus(maxOverrun(row))
-                        .plus(warmUpLimit(row))
+                        .plus(timing(row).warmUpLimit())
                         .plusSeconds(ITERATION_TIMEOUT_MARGIN_S + connectTimeSeconds(row));
     }
 
     private Duration maxOverrun(final PlannedRow row) {
         return OpenLoopParams.maxOverrun(row.params())
-                .plus(IterationExtension.limit(row.params()))
-                .plus(jmhByRow.apply(row).priming().multipliedBy(Suite.MAX_PRIMING_FACTOR))
+                .plus(timing(row).extensionLimit())
+                .plus(timing(row).priming().multipliedBy(Priming.MAX_FACTOR))
                 .plus(windowOffsets(row).range());
     }
 
     private WindowOffsets windowOffsets(final PlannedRow row) {
-        return WindowOffsets.of(row, jmhByRow.apply(row));
+        return WindowOffsets.of(row, timing(row));
     }
 
-    private Duration warmUpLimit(final PlannedRow row) {
-        return jmhByRow.apply(row).warmUpLimit();
+    private ForkTiming timing(final PlannedRow row) {
+        return forks.apply(row).timing();
     }
 
     private Duration forkTimeout(final PlannedRow row) {
-        final Duration plannedDuration = jmhByRow.apply(row)
-                .forkTime(Suites.forPlanning(row.benchmark()))
-                .plus(maxOverrun(row)
-                        .multipliedBy(jmhByRow.apply(row).iterations(Suites.forPlanning(row.benchmark()))));
-        final Duration userTimeout = jmhByRow.apply(row).options().getTimeout().hasValue()
-                ? iterationTimeout(row)
-                        .multipliedBy(jmhByRow.apply(row).iterations(Suites.forPlanning(row.benchmark())))
+        final ForkTiming timing = timing(row);
+        final Duration plannedDuration = timing.estimate().plus(maxOverrun(row).multipliedBy(timing.iterationCount()));
+        final Duration userTimeout = forks.apply(row).options().getTimeout().hasValue()
+                ? iterationTimeout(row).multipliedBy(timing.iterationCount())
                 : Duration.ZERO;
-        return (plannedDuration.compareTo(userTimeout) > 0 ? plannedDuration : userTimeout)
-                .plus(warmUpLimit(row))
+        return Collections.max(List.of(plannedDuration, userTimeout))
+                .plus(timing.warmUpLimit())
                 .plus(FORK_TIMEOUT_MARGIN)
                 .plusSeconds(connectTimeSeconds(row));
     }
@@ -452,9 +441,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         arguments.add("-D" + BenchProperties.NOTES_PROPERTY + '='
                 + (sliceSettings.isPresent() ? notes.file(index) : notes.file()));
         sliceSettings.ifPresent(settings -> arguments.addAll(List.of(settings.jvmArgument(), NO_LINK_RESETS)));
-        if (!warmUpLimit(row).isZero()) {
+        if (!timing(row).warmUpLimit().isZero()) {
             arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '='
-                    + warmUpLimit(row).toMillis());
+                    + timing(row).warmUpLimit().toMillis());
         }
         final Duration offset = windowOffsets(row).inRound(round);
         if (!offset.isZero()) {

@@ -30,6 +30,7 @@ import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.coordinator.hosts.ClientFiles;
 import io.fizeau.bench.coordinator.hosts.HostsRequest;
 import io.fizeau.bench.coordinator.hosts.MultiHostRun;
+import io.fizeau.bench.coordinator.plan.ForkPlan;
 import io.fizeau.bench.coordinator.plan.HostCapabilities;
 import io.fizeau.bench.coordinator.plan.PerLinkResolver;
 import io.fizeau.bench.coordinator.plan.Plan;
@@ -193,9 +194,10 @@ public final class SuiteSource implements BenchmarkSource {
         final SuitePlan rows = (SuitePlan) plan.rows();
         ExperimentException.check(
                 ExperimentYaml.JMH,
-                () -> rows.jmhByRow().values().stream()
+                () -> rows.forks().values().stream()
+                        .map(ForkPlan::options)
                         .distinct()
-                        .forEach(jmh -> ForkJvm.checkProfilers(jmh.options())));
+                        .forEach(ForkJvm::checkProfilers));
         for (final PlannedVariant variant : plan.experiment().variants()) {
             if (!deployments.containsKey(variant.name())) {
                 variants.deploy(variant, rows).ifPresent(deployment -> deployments.put(variant.name(), deployment));

@@ -9,13 +9,13 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SKIP_TCK;
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.coordinator.experiment.Experiment;
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.RequestHeaders;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.link.EmulatedRunLink;
 import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.coordinator.link.UnimpairedRunLink;
+import io.fizeau.bench.coordinator.plan.ForkPlan;
 import io.fizeau.bench.coordinator.plan.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
@@ -184,7 +184,7 @@ final class SuiteTestbed implements Testbed {
 
     @Override
     public Map<String, ForkRunner> launchers(final RunFolder folder, final ProgressListener progress) {
-        deployments.keySet().forEach(variant -> runners.put(variant, newRunner(variant, rows::jmh, folder)));
+        deployments.keySet().forEach(variant -> runners.put(variant, newRunner(variant, rows::fork, folder)));
         return runners;
     }
 
@@ -206,7 +206,7 @@ final class SuiteTestbed implements Testbed {
     @Override
     public ForkProfiler profiler(final RunFolder folder) {
         return (row, round) -> {
-            try (ForkRunner runner = newRunner(row.variant(), rows::jmh, folder)) {
+            try (ForkRunner runner = newRunner(row.variant(), rows::fork, folder)) {
                 return runner.profile(row, round);
             }
         };
@@ -214,16 +214,16 @@ final class SuiteTestbed implements Testbed {
 
     @Override
     public ForkOutcome runStep(
-            final RunFolder folder, final PlannedRow row, final JmhArguments jmh, final int index, final int round) {
-        try (ForkRunner runner = newRunner(row.variant(), any -> jmh, folder)) {
+            final RunFolder folder, final PlannedRow row, final ForkPlan fork, final int index, final int round) {
+        try (ForkRunner runner = newRunner(row.variant(), any -> fork, folder)) {
             return runner.run(row, index, round);
         }
     }
 
     private ForkRunner newRunner(
-            final String variant, final Function<PlannedRow, JmhArguments> jmh, final RunFolder folder) {
+            final String variant, final Function<PlannedRow, ForkPlan> forks, final RunFolder folder) {
         final ForkRunner runner =
-                new ForkRunner(jmh, folder, link, deployment(variant).launch().with(workloadFiles), clients);
+                new ForkRunner(forks, folder, link, deployment(variant).launch().with(workloadFiles), clients);
         cdsArchive.ifPresent(runner::use);
         return runner;
     }

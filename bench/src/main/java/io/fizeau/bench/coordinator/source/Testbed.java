@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.source;
 
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
+import io.fizeau.bench.coordinator.plan.ForkPlan;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.engine.ForkLauncher;
@@ -28,7 +28,7 @@ public interface Testbed extends AutoCloseable {
      * @param jmh the options of the planned row, with the step's measurement time.
      */
     default ForkOutcome runStep(
-            final RunFolder folder, final PlannedRow row, final JmhArguments jmh, final int index, final int round) {
+            final RunFolder folder, final PlannedRow row, final ForkPlan fork, final int index, final int round) {
         throw new UnsupportedOperationException("this source has no rate to sweep");
     }
 

@@ -9,6 +9,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.plan.ForkTiming;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.SuitePlanner;
@@ -47,9 +48,6 @@ public record SweepPlan(
         Duration confirmationTime) {
     /** The number of forks that confirm a rate. */
     public static final int CONFIRMATION_FORKS = Verdict.MIN_ROUNDS;
-
-    /** The typical duration of a step's adaptive warm-up, for estimates. */
-    private static final Duration WARM_UP_TIME = Duration.ofSeconds(7);
 
     /** The backlog that builds while the congestion window opens must have time to drain. */
     private static final int STEP_ROUND_TRIPS = 50;
@@ -93,25 +91,40 @@ public record SweepPlan(
     }
 
     /** Creates the rate search for one row. */
-    RateSearch newSearch() {
-        final Duration maxTime = Collections.max(List.of(stepTime, confirmationTime));
+    RateSearch newSearch(final PlannedRow row) {
+        final Duration maxTime = rows.timing(row)
+                .atLeast(Collections.max(List.of(stepTime, confirmationTime)))
+                .measuredTime();
         return new RateSearch(initialRatePerSecond, SuitePlanner.maxRatePerSecond(maxTime), precision, rounds);
     }
 
     /** Returns an a-priori estimate of the sweep's duration. */
     public Duration estimatedDuration() {
-        return stepDuration(stepTime)
-                .multipliedBy(newSearch().remainingSteps())
-                .plus(stepDuration(confirmationTime).multipliedBy(isConfirmed() ? CONFIRMATION_FORKS : 0))
-                .multipliedBy(rows.rows().size());
+        return rows.rows().stream()
+                .map(row -> estimate(row, newSearch(row).remainingSteps(), isConfirmed() ? CONFIRMATION_FORKS : 0))
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /** Returns the expected duration of a row's steps and confirming forks. */
+    Duration estimate(final PlannedRow row, final int steps, final int confirmingForks) {
+        final ForkTiming timing = rows.timing(row);
+        final Duration overhead = rows.schedule().forkTime(row).minus(timing.measuredTime());
+        return overhead.plus(timing.atLeast(stepTime).measuredTime())
+                .multipliedBy(steps)
+                .plus(overhead.plus(timing.atLeast(confirmationTime).measuredTime())
+                        .multipliedBy(confirmingForks));
+    }
+
+    /** Returns the longest time that the rows measure if they are asked for the given one. */
+    public Duration longest(final Duration time) {
+        return rows.rows().stream()
+                .map(row -> rows.timing(row).atLeast(time).measuredTime())
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /** Returns whether longer forks confirm the result of each search. */
     public boolean isConfirmed() {
         return !confirmationTime.isZero();
-    }
-
-    static Duration stepDuration(final Duration measurementTime) {
-        return WARM_UP_TIME.plus(measurementTime).plus(SuitePlanner.FORK_OVERHEAD);
     }
 }

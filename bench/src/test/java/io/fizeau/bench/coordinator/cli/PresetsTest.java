@@ -4,8 +4,8 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SUITES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Presets;
+import io.fizeau.bench.coordinator.plan.ForkTiming;
 import io.fizeau.bench.coordinator.plan.HostCapabilities;
 import io.fizeau.bench.coordinator.plan.Plans;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
@@ -49,7 +49,8 @@ class PresetsTest {
         SuitePlan plan = plan(Presets.OVERVIEW, "", "tun");
 
         assertThat(plan.rows())
-                .map(row -> row + ": " + row.rounds() + " x " + plan.jmh(row).measurementTime())
+                .map(row -> row + ": " + row.rounds() + " x "
+                        + ForkTiming.timeValue(plan.timing(row).measurementTime()))
                 .containsExactly(
                         "tcp-nio roundtrip 32 B: 4 x 600 ms",
                         "tcp-nio throughput 32 B sends=batched: 4 x 600 ms",
@@ -141,9 +142,7 @@ class PresetsTest {
                         + ",roundtrip",
                 "tun");
 
-        assertThat(plan.jmhByRow().values())
-                .extracting(JmhArguments::warmup)
-                .containsOnly(JmhArguments.parse(List.of()).warmup());
+        assertThat(plan.rows()).map(row -> plan.timing(row).fixedWarmUp()).containsOnly(Duration.ofSeconds(1));
     }
 
     @Test

@@ -8,19 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
-import io.fizeau.bench.engine.PlannedRow;
-import io.fizeau.bench.fork.fixture.IterationTimes;
-import io.fizeau.bench.fork.fixture.NetworkPath;
-import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
-import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.transports.link.impair.Impairment;
 import io.fizeau.transports.link.impair.ImpairmentFeature;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,32 +47,16 @@ class FlowTimesTest {
         assertThat(plan(suite, "tcp-nio", link, enough).notes()).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {DEEP_QUEUE, HEAVY_LOSS, "delay=100ms", "loss=1%:rate=1mbit", "loss=40%:delay=1ms"})
-    void shouldPlanForEverySuiteAtLeastWhatItNeeds(String link) {
-        NetworkPath path = NetworkPath.of(Impairment.parse(link));
-        for (Suite suite : Suites.installed()) {
-            for (String congestion : List.of("cubic", "bbr", "host")) {
-                Map<String, String> params = Map.of("congestion", congestion);
-                IterationTimes needed = suite.minPathTimes(path, params);
-                assertThat(needed.equals(IterationTimes.ZERO)
-                                || suite.pathTimes(path, params).covers(needed))
-                        .as(suite + " with " + congestion)
-                        .isTrue();
-            }
-        }
-    }
-
     @Test
     void shouldKeepTheWarmUpOfTheLinkInAStepOfASweep() {
         SuitePlan plan = Plans.plan(
                 Experiment.ofSweep().with(TRANSPORTS, List.of("tcp-nio")).with(IMPAIR, List.of("delay=400ms")),
                 Plans.HOST);
 
-        JmhArguments step = plan.jmh(plan.rows().get(0)).withOneIteration(Duration.ofSeconds(2));
+        ForkTiming step = plan.timing(plan.rows().get(0)).atLeast(Duration.ofSeconds(2));
 
-        assertThat(step.fixedTimes(TransportSuites.OPEN_LOOP))
-                .isEqualTo(new IterationTimes(Duration.ofSeconds(8), Duration.ofSeconds(2)));
+        assertThat(step.fixedWarmUp()).hasSeconds(8);
+        assertThat(step.measuredTime()).hasSeconds(2);
     }
 
     @Test
@@ -98,7 +74,7 @@ class FlowTimesTest {
     void shouldMeasureWholePeriodsOrSayThatItDoesNot() {
         SuitePlan plan = plan("throughput", "tcp-nio", "rate=10mbit/4s;1mbit/3s");
 
-        assertThat(plan.jmh(plan.rows().get(0)).measurementTime().convertTo(TimeUnit.MILLISECONDS) % 7_000)
+        assertThat(plan.timing(plan.rows().get(0)).measurementTime().toMillis() % 7_000)
                 .isZero();
         assertThat(plan.notes()).isEmpty();
         assertThat(plan("throughput", "tcp-nio", "rate=10mbit/4s;1mbit/3s", "-r", "5s")
@@ -133,7 +109,7 @@ class FlowTimesTest {
 
         assertThat(plan.rows())
                 .anyMatch(row -> "reno".equals(row.params().get("congestion")))
-                .allSatisfy(row -> assertThat(plan.jmh(row)
+                .allSatisfy(row -> assertThat(plan.fork(row)
                                 .options()
                                 .getParameter("congestion")
                                 .get())
@@ -148,11 +124,7 @@ class FlowTimesTest {
     }
 
     private static long warmUpSeconds(SuitePlan plan) {
-        PlannedRow row = plan.rows().get(0);
-        return plan.jmh(row)
-                .fixedTimes(Suites.forPlanning(row.benchmark()))
-                .warmUp()
-                .toSeconds();
+        return plan.timing(plan.rows().get(0)).fixedWarmUp().toSeconds();
     }
 
     private static SuitePlan plan(String suite, String transport, String link, String... jmh) {

@@ -60,8 +60,6 @@ class PathPlanTest {
 
     private static Set<String> times(Experiment experiment) {
         SuitePlan plan = Plans.plan(experiment, Plans.HOST);
-        return plan.rows().stream()
-                .map(row -> plan.jmh(row).describe(Suites.forPlanning(row.benchmark())))
-                .collect(Collectors.toSet());
+        return plan.rows().stream().map(row -> plan.timing(row).describe()).collect(Collectors.toSet());
     }
 }

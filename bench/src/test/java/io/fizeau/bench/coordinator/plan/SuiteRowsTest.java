@@ -13,7 +13,6 @@ import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,7 +80,7 @@ class SuiteRowsTest {
 
     private static List<Long> measurementSeconds(SuitePlan plan) {
         return plan.rows().stream()
-                .map(row -> plan.jmh(row).measurementTime().convertTo(TimeUnit.SECONDS))
+                .map(row -> plan.timing(row).measurementTime().toSeconds())
                 .distinct()
                 .toList();
     }

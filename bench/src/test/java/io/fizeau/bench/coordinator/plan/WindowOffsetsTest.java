@@ -21,13 +21,13 @@ class WindowOffsetsTest {
         SuitePlan plan = plan("openloop", 4);
         for (PlannedRow row : plan.rows()) {
             assertThat(List.of(0, 1, 2, 3))
-                    .map(WindowOffsets.of(row, plan.jmh(row))::inRound)
+                    .map(WindowOffsets.of(row, plan.timing(row))::inRound)
                     .map(Duration::toMillis)
                     .containsExactly(0L, 1_250L, 625L, 1_875L);
         }
         SuitePlan closed = plan("roundtrip", 4);
         assertThat(closed.rows())
-                .map(row -> WindowOffsets.of(row, closed.jmh(row)).range())
+                .map(row -> WindowOffsets.of(row, closed.timing(row)).range())
                 .containsOnly(Duration.ZERO);
     }
 
@@ -37,8 +37,8 @@ class WindowOffsetsTest {
     void shouldFindTheP99OfPeriodicPausesAtNearlyAnyAge(int rounds, double pausedFraction) {
         SuitePlan plan = plan("openloop", rounds);
         PlannedRow row = plan.rows().get(0);
-        WindowOffsets offsets = WindowOffsets.of(row, plan.jmh(row));
-        long windowMs = plan.jmh(row).totalMeasurementTime().toMillis();
+        WindowOffsets offsets = WindowOffsets.of(row, plan.timing(row));
+        long windowMs = plan.timing(row).measuredTime().toMillis();
         for (int periodMs = 1_000; periodMs <= 8_000; periodMs += 500) {
             long pauseMs = Math.round(pausedFraction * periodMs);
             int misses = 0;

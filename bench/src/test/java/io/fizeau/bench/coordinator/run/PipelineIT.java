@@ -18,9 +18,9 @@ import io.fizeau.bench.coordinator.cli.JmhJar;
 import io.fizeau.bench.coordinator.experiment.ClassPath;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.YamlFile;
+import io.fizeau.bench.coordinator.plan.ForkPlan;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
 import io.fizeau.bench.coordinator.progress.EtaEstimator;
@@ -264,8 +264,8 @@ class PipelineIT {
         }
 
         @Override
-        public ForkOutcome runStep(RunFolder folder, PlannedRow row, JmhArguments jmh, int index, int round) {
-            return forks.runOpenLoop(row, jmh.totalMeasurementTime(), CAPACITY_PER_SECOND);
+        public ForkOutcome runStep(RunFolder folder, PlannedRow row, ForkPlan fork, int index, int round) {
+            return forks.runOpenLoop(row, fork.timing().measuredTime(), CAPACITY_PER_SECOND);
         }
 
         @Override

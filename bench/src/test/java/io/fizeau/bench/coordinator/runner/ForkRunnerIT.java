@@ -2,8 +2,10 @@ package io.fizeau.bench.coordinator.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.link.UnimpairedRunLink;
+import io.fizeau.bench.coordinator.plan.ForkPlan;
+import io.fizeau.bench.coordinator.plan.Plans;
+import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -35,7 +37,11 @@ class ForkRunnerIT {
     @Test
     void shouldMapClassesFromCdsArchive() throws IOException {
         RunFolder folder = RunFolder.create(directory, Instant.EPOCH, "classes");
-        JmhArguments jmh = JmhArguments.parse(List.of("-wi", "0", "-i", "1", "-r", "50ms"));
+        SuitePlan plan = Plans.plan(
+                Plans.SIX_ROUNDS,
+                "roundtrip",
+                Plans.settings("tcp-nio", "32", "", "", "-wi", "0", "-i", "1", "-r", "50ms"));
+        ForkPlan fork = plan.fork(plan.rows().get(0));
         PlannedRow row = TransportRows.of(
                 "io.fizeau.bench.suite.RoundTripBenchmark.closed",
                 Map.of("transport", "tcp-nio", "messageBytes", "32"),
@@ -45,7 +51,7 @@ class ForkRunnerIT {
         ForkLaunch build =
                 new ForkLaunch("", List.of("-Xlog:class+load"), JAR.toString(), "", BenchmarkEntries.installed());
         try (WarmClients clients = new WarmClients(Optional.empty());
-                ForkRunner runner = new ForkRunner(any -> jmh, folder, UnimpairedRunLink.LOOPBACK, build, clients)) {
+                ForkRunner runner = new ForkRunner(any -> fork, folder, UnimpairedRunLink.LOOPBACK, build, clients)) {
             CdsArchive archive = new CdsArchive(directory.resolve("cache/classes.jsa"), JAR.toString());
             assertThat(archive.isCurrent()).isFalse();
             archive.create();

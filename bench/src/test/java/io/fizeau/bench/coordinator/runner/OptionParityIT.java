@@ -24,7 +24,6 @@ import io.fizeau.bench.coordinator.plan.Planner;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.coordinator.source.RunContext;
-import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.transport.Availability;
 import java.io.IOException;
@@ -175,7 +174,8 @@ class OptionParityIT {
                 .forEach(row -> parts.add(row.benchmark()
                         + row.params()
                         + row.rounds()
-                        + rows.jmh(row).describe(Suites.forPlanning(row.benchmark()))));
+                        + rows.timing(row).describe()
+                        + rows.fork(row).options().getProfilers()));
         return parts.toString().replace(home.toString(), "").replace(clientDirectory.toString(), "");
     }
 

@@ -1,9 +1,12 @@
 package io.fizeau.studies.balancing;
 
 import com.google.auto.service.AutoService;
+import io.fizeau.bench.fork.fixture.IterationTimes;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
+import io.fizeau.bench.suite.SuiteTimes;
 import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
@@ -22,6 +25,8 @@ import java.util.Optional;
 /** The suites {@code balancing} and {@code caching}. */
 @AutoService(SuiteProvider.class)
 public final class BalancingSuites implements SuiteProvider {
+    /** A row that needs a longer iteration is measured that long only on request. */
+    private static final Duration MAX_DEFAULT_TIME = Duration.ofMinutes(2);
 
     /** The mean time from the intended send time of a request to its response. */
     static final Metric MEAN_RESPONSE_TIME = Metric.lowerIsBetter("balancing:mean", "mean response time", "ns");
@@ -116,14 +121,19 @@ public final class BalancingSuites implements SuiteProvider {
             }
         }
 
+        /** The queues must reach their steady state, and yield a precise mean. */
         @Override
-        public Duration settlingTime(final Map<String, String> params) {
+        public SuiteTimes times(
+                final NetworkPath path,
+                final Map<String, String> params,
+                final Optional<ConfiguredTransport> transport) {
             final LoadBalancingSettings settings = LoadBalancingSettings.of(params, 0);
-            return QueueTimes.of(
-                            descriptor().equals(CACHING)
-                                    ? CacheSettings.of(params).behindCache(settings)
-                                    : settings)
-                    .iteration();
+            final QueueTimes queues = QueueTimes.of(
+                    descriptor().equals(CACHING) ? CacheSettings.of(params).behindCache(settings) : settings);
+            final IterationTimes needed = new IterationTimes(Duration.ZERO, queues.iteration());
+            return super.times(path, params, transport)
+                    .preferring(queues.iteration().compareTo(MAX_DEFAULT_TIME) > 0 ? IterationTimes.ZERO : needed)
+                    .requiring(needed);
         }
     }
 }

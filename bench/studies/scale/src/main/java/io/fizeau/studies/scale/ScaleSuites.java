@@ -1,12 +1,14 @@
 package io.fizeau.studies.scale;
 
 import com.google.auto.service.AutoService;
+import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.ThreadLayout;
 import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteProvider;
+import io.fizeau.bench.suite.SuiteTimes;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -111,8 +113,15 @@ public final class ScaleSuites implements SuiteProvider {
         }
 
         @Override
-        public Duration primingTime(final ConfiguredTransport transport) {
-            return descriptor().equals(ECHOING) ? Duration.ZERO : ConnectionSetupTrial.primingTime(transport);
+        public SuiteTimes times(
+                final NetworkPath path,
+                final Map<String, String> params,
+                final Optional<ConfiguredTransport> transport) {
+            return super.times(path, params, transport)
+                    .withPriming(transport
+                            .filter(any -> !descriptor().equals(ECHOING))
+                            .map(ConnectionSetupTrial::primingTime)
+                            .orElse(Duration.ZERO));
         }
 
         @Override

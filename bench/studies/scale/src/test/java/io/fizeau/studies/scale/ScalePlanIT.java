@@ -67,7 +67,7 @@ class ScalePlanIT {
                 "ConnectionBenchmark.setUp",
                 Plans.settings("tcp-nio", "", "", "", "-wi", iterations, "-w", "3s"));
 
-        assertThat(plan.jmh(plan.rows().get(0)).priming().isZero()).isEqualTo(isSkipped);
+        assertThat(plan.timing(plan.rows().get(0)).priming().isZero()).isEqualTo(isSkipped);
     }
 
     @Test

@@ -3,12 +3,12 @@ package io.fizeau.studies.scale.connections;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
+import io.fizeau.bench.fork.fixture.Priming;
 import io.fizeau.bench.fork.fixture.Trial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
-import io.fizeau.bench.suite.Suite;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
@@ -72,13 +72,13 @@ public final class ConnectionSetupTrial extends Trial {
     /** Returns whether the priming was complete. A fork without a report, as under JMH's own main class, could not mark a cold row. */
     private boolean prime(final IterationParams warmUp) {
         final long fixedMs = warmUp.getCount() * warmUp.getTime().convertTo(TimeUnit.MILLISECONDS);
-        final boolean isWanted = Suite.isPrimed(Duration.ofMillis(fixedMs), BenchProperties.warmUpLimit())
+        final boolean isWanted = Priming.precedes(Duration.ofMillis(fixedMs), BenchProperties.warmUpLimit())
                 || (isEncrypted() && BenchProperties.read().notesFile().isEmpty());
         setupLoad.advance(VERIFIED_CONNECTIONS);
         final boolean isComplete = fixture.prime(
                 () -> setupLoad.advance(1),
                 PRIMING_CONNECTIONS,
-                primingTime(fixture.transport()).multipliedBy(isWanted ? Suite.MAX_PRIMING_FACTOR : 0));
+                primingTime(fixture.transport()).multipliedBy(isWanted ? Priming.MAX_FACTOR : 0));
         setupLoad.drain();
         return isComplete;
     }

@@ -12,6 +12,7 @@ import io.fizeau.bench.fork.load.ArrivalPattern;
 import io.fizeau.bench.fork.recovery.LossPattern;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
+import io.fizeau.bench.suite.SuiteTimes;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -161,8 +162,9 @@ public final class FanOutSuite extends Suite {
 
     /** A bad subscriber has no effect until its buffers are full. */
     @Override
-    public IterationTimes pathTimes(final NetworkPath path, final Map<String, String> params) {
-        final IterationTimes times = super.pathTimes(path, params);
+    public SuiteTimes times(
+            final NetworkPath path, final Map<String, String> params, final Optional<ConfiguredTransport> transport) {
+        final SuiteTimes times = super.times(path, params, transport);
         final FanOutParams fanOut = FanOutParams.of(params);
         final double offeredPerSecond = fanOut.publisher().arrivals().ratePerSecond();
         final double slowPerSecond =
@@ -173,18 +175,12 @@ public final class FanOutSuite extends Suite {
             seconds = BUFFERED_BYTES / messageBytes / (offeredPerSecond - slowPerSecond)
                     + Math.max(HELD_BACK_SECONDS, HELD_BACK_BYTES / messageBytes / slowPerSecond);
         }
-        return new IterationTimes(
-                times.warmUp(), times.measurement().plusSeconds(Math.min(MAX_SECONDS, Math.round(seconds))));
-    }
-
-    @Override
-    public Duration minIterationTime(final NetworkPath path, final Map<String, String> params) {
-        return FanOutParams.of(params).pattern().isEmpty()
-                ? Duration.ZERO
-                : path.roundTrip()
-                        .multipliedBy(ROUND_TRIPS_PER_LOSS)
-                        .plus(TIME_PER_LOSS)
-                        .multipliedBy(LossMeter.PLANTED_LOSSES);
+        final Duration measurement =
+                times.preferred().measurement().plusSeconds(Math.min(MAX_SECONDS, Math.round(seconds)));
+        final Duration timePerLoss =
+                path.roundTrip().multipliedBy(ROUND_TRIPS_PER_LOSS).plus(TIME_PER_LOSS);
+        return times.preferring(new IterationTimes(Duration.ZERO, measurement))
+                .withIteration(timePerLoss.multipliedBy(fanOut.pattern().isEmpty() ? 0 : LossMeter.PLANTED_LOSSES));
     }
 
     @Override
