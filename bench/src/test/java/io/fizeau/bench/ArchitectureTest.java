@@ -255,7 +255,7 @@ class ArchitectureTest {
     void shouldChooseTheNotesInOnePlace() {
         assertThat(callers(".*[.]Validity.findings"))
                 .as("the export writes all findings")
-                .containsExactly("RowNote", "RunRecords", "Validity");
+                .containsExactly("RowNote", "RunRecords");
     }
 
     @Test

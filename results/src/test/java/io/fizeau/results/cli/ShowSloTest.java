@@ -38,7 +38,7 @@ class ShowSloTest {
             tcp-nio | slow slow                 | 1 | FAILS     | p99 over 100 us in 2 of 2 forks
             tcp-nio | fast fast fast slow       | 3 | UNDECIDED | p99 is between 29.2 us and 220 us
             tcp-nio | fast                      | 3 | UNDECIDED | fewer than two forks
-            tcp-nio | fast fast fast lagging    | 3 | UNDECIDED | p99 is between 29.2 us and 220 us
+            tcp-nio | fast fast fast lagging    | 0 | MEETS     | ''
             tcp-nio | fast fast fast lowMax     | 0 | MEETS     | ''
             tcp-nio | slowTail slowTail         | 3 | UNDECIDED | p99 over 100 us, but the load generator was late in 2 of 2 forks
             tcp-nio | slowMedian slowMedian     | 1 | FAILS     | p50 over 100 us in 2 of 2 forks
@@ -142,7 +142,8 @@ class ShowSloTest {
         }
 
         assertThat(show(LIMIT).out())
-                .contains("7000 msg/s: met by tcp-nio; missed by udp (p99 over 100 us in 2 of 2 forks).")
+                .containsIgnoringWhitespaces(
+                        "7000 msg/s: met by tcp-nio; missed by udp (p99 over 100 us in 2 of 2 forks).")
                 .doesNotContain("30.0 us");
         assertThat(show(LIMIT, "--full").out()).contains("30.0 us");
     }

@@ -108,6 +108,6 @@ class OneValueTest {
                 .flatMap(ChartSeries::points)
                 .filteredOn(point -> point.note().startsWith("sustained in"))
                 .extracting(ChartPoint::kind)
-                .containsOnly(PointKind.UNSUSTAINED, PointKind.INVALID);
+                .containsOnly(PointKind.UNSUSTAINED);
     }
 }

@@ -85,7 +85,7 @@ class SameJudgeTest {
         assertThat(reasons)
                 .contains(
                         "",
-                        "saturated in 3 of 3 forks",
+                        "saturated in 4 of 4 forks",
                         "messages missing in 1 of 2 forks",
                         "p99 over 100 us in 4 of 4 forks");
     }

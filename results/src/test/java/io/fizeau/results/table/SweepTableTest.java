@@ -51,13 +51,13 @@ class SweepTableTest {
                 .hasSize(4)
                 .satisfiesExactly(
                         line -> assertThat(line).contains("20.0 us", "60.0 us", " 1  pass"),
-                        line -> assertThat(line).contains("22.0 us", "inconsistent (sustained in 1 of 2):"),
+                        line -> assertThat(line).contains("22.0 us", "inconsistent: p99 120.0 us"),
                         line -> assertThat(line).contains("fail: p99 400.0 us, limit p99=100us"),
                         line -> assertThat(line).contains("900 us", "fail: sent 61.0 %"));
         assertThat(text.replaceAll("\\s+", " "))
                 .contains(
                         "max rate 8000/s: 8000/s was sustained by all forks, 16k/s failed in all (last fork: p99 400.0 us, limit p99=100us)")
-                .contains("may be up to 100 % higher", "(sustained in 1 of 2): p99 120.0 us");
+                .contains("may be up to 100 % higher", "p99 120.0 us, limit p99=100us in 1 of 2 forks");
     }
 
     @Test
@@ -103,7 +103,7 @@ class SweepTableTest {
                 .contains("max rate 8000/s is the highest valid rate; 16k/s was sustained by all forks, but is"
                         + " INVALID; 32k/s failed in all")
                 .contains(
-                        "tcp-nio, 32 B, at 16k/s: INVALID: 2 spinning threads (1 client, 1 server) on 1 CPU: use more CPUs, or a wait strategy that blocks");
+                        "invalid tcp-nio, 32 B, at 16k/s: 2 spinning threads (1 client, 1 server) on 1 CPU: use more CPUs, or a wait strategy that blocks");
         assertThat(OutputFormat.CSV
                         .render(table(), true)
                         .lines()
@@ -144,7 +144,7 @@ class SweepTableTest {
         assertThat(table().isValid()).isTrue();
         assertThat(OutputFormat.TEXT.render(table(), true))
                 .contains("8000/s: 8000/s was sustained")
-                .doesNotContain("at 16k/s: INVALID");
+                .doesNotContainIgnoringCase("invalid");
     }
 
     @Test
@@ -174,7 +174,7 @@ class SweepTableTest {
 
         assertThat(table().isValid()).isFalse();
         assertThat(OutputFormat.TEXT.render(table(), true))
-                .contains("tcp-nio, 32 B: INVALID: conformance tests failed: loses messages");
+                .contains("invalid   tcp-nio, 32 B: conformance tests failed: loses messages");
         assertThat(OutputFormat.MARKDOWN.render(table(), false)).contains("| offered/s |", "- max rate: over 1000/s");
     }
 

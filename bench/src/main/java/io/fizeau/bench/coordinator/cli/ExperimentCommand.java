@@ -103,7 +103,7 @@ final class ExperimentCommand implements Callable<Integer> {
                 ExperimentKind.SWEEP,
                 "Finds the highest rate that each transport, server or variant sustains within a latency limit.",
                 "",
-                "Exits with 1 if one of them sustains no rate.");
+                "Exits with 1 if one of them sustains no rate, and with 3 if it has no valid one.");
     }
 
     private static CommandSpec command(

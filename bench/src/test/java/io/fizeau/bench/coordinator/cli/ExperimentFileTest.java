@@ -157,7 +157,7 @@ class ExperimentFileTest {
                 .contains(
                         "2 rows, 3 rounds (throughput: 2), 5 forks",
                         "Each fork of roundtrip: 4 x 500 ms warm-up plus up to 20 s adaptive, 1 x 7 s",
-                        "Each fork of throughput: 4 x 1000 ms warm-up plus up to 40 s adaptive, 1 x 8 s",
+                        "Each fork of throughput: 4 x 1 s warm-up plus up to 40 s adaptive, 1 x 8 s",
                         "tcp-nio roundtrip 32 B\n",
                         "uds throughput 64 B sends=batched\n");
         assertThat(DryRun.of(

@@ -85,6 +85,7 @@ class RequiredTimesTest {
     private static Map<String, Map<PlannedRow, ForkTiming>> timings(String suite, String link, String param)
             throws CommandLineOptionException {
         List<String> jmh = param.isEmpty() ? List.of() : List.of("-p", param);
+        String transport = suite.equals("security") ? "tls-nio" : "tcp-nio";
         List<String> links = link.isEmpty() ? List.of() : List.of(link);
         Map<String, Map<PlannedRow, ForkTiming>> timings = new TreeMap<>();
         Experiment run = Experiment.ofSuites().with(ExperimentKeys.SUITES, List.of(suite));
@@ -94,7 +95,7 @@ class RequiredTimesTest {
             unlessRefused(() -> {
                 SuitePlan plan = Plans.plan(
                         experiment
-                                .with(ExperimentKeys.TRANSPORTS, List.of("tcp-nio"))
+                                .with(ExperimentKeys.TRANSPORTS, List.of(transport))
                                 .with(ExperimentKeys.IMPAIR, links)
                                 .withJmh(jmh),
                         Plans.HOST);
@@ -107,7 +108,7 @@ class RequiredTimesTest {
             });
             timings.put(experiment.kind().command(), rows);
         }
-        List<String> arguments = new ArrayList<>(List.of(suite, "-p", "transport=tcp-nio"));
+        List<String> arguments = new ArrayList<>(List.of(suite, "-p", "transport=" + transport));
         arguments.addAll(jmh);
         links.forEach(text -> arguments.addAll(List.of("-p", "impair=" + text)));
         JmhCommandLine commandLine = JmhCommandLine.parse(arguments);

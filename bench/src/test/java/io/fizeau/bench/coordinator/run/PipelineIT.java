@@ -38,6 +38,7 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.diagnosis.Counter;
 import java.io.ByteArrayOutputStream;
@@ -54,6 +55,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.HdrHistogram.HistogramLogWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,7 +152,7 @@ class PipelineIT {
             value = {
                 "30000 | 0 | 28.28k/s was confirmed by longer forks, 33.63k/s failed in all",
                 "25000 | 0 | 23.97k/s was confirmed by longer forks, 28.28k/s failed its confirmation",
-                "0 | 1 | none: 10k/s failed its confirmation (p99 325 ms, limit p99=5ms)"
+                "0 | 1 | none: 10k/s failed its confirmation (p99 over 5.00 ms in 4 of 4 forks)"
             })
     void shouldConfirmATailLimitWithLongerForks(double pausingRate, int status, String expected) {
         forks.pausingRatePerSecond = pausingRate;
@@ -265,7 +267,22 @@ class PipelineIT {
 
         @Override
         public ForkOutcome runStep(RunFolder folder, PlannedRow row, ForkPlan fork, int index, int round) {
-            return forks.runOpenLoop(row, fork.timing().measuredTime(), CAPACITY_PER_SECOND);
+            ForkOutcome outcome = forks.runOpenLoop(row, fork.timing().measuredTime(), CAPACITY_PER_SECOND);
+            LatencyResult responses =
+                    (LatencyResult) outcome.result().getSecondaryResults().get("response");
+            Path file = folder.histogramDirectory().resolve(RunFolder.forkPrefix(index) + "-response.hlog");
+            try {
+                Files.createDirectories(folder.histogramDirectory());
+                HistogramLogWriter log = new HistogramLogWriter(file.toFile());
+                log.outputComment("[response in nanoseconds; benchmark=" + row.benchmark() + " transport=any]");
+                log.outputLogFormatVersion();
+                log.outputLegend();
+                log.outputIntervalHistogram(0, 1, responses.distribution().histogram(), 1e6);
+                log.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return outcome;
         }
 
         @Override
