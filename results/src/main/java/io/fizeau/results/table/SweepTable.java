@@ -173,6 +173,10 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         final RowKey key = new RowKey("", brackets.get(0).params());
         final List<Row> rows = run.rows().stream()
                 .filter(row -> SweepCurve.withoutRate(row).equals(key.params()))
+                .map(row -> row.withForks(row.forks().stream()
+                        .filter(fork -> fork.note(Notes.INTERRUPTED).isEmpty())
+                        .toList()))
+                .filter(row -> !row.forks().isEmpty())
                 .sorted(Comparator.comparingDouble(row -> row.key().number(SweepCurve.RATE)))
                 .toList();
         return new SweepCurve(

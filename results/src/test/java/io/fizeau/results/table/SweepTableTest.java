@@ -10,6 +10,7 @@ import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,11 +78,15 @@ class SweepTableTest {
                 .contains(
                         "max rate none: no rate was sustained by all forks, and all forks failed at 1000/s and above (last fork: p99 60.0 us");
 
+        builder.failed(1, RunFolderBuilder.OPEN_LOOP, "tcp-nio", "interrupted").note(Notes.INTERRUPTED.name(), "true");
+        ((ObjectNode) builder.manifest().at("/forks/1"))
+                .set("params", builder.manifest().at("/forks/0/params"));
         builder.incomplete("interrupted after 1 forks");
         sweep("UNFINISHED", 0, null, "");
         assertThat(OutputFormat.TEXT.render(table(), true))
                 .startsWith("*** INCOMPLETE: interrupted after 1 forks ***")
-                .contains("not found yet: no rate sustained");
+                .contains("not found yet: no rate sustained")
+                .doesNotContainIgnoringCase("invalid");
     }
 
     @Test

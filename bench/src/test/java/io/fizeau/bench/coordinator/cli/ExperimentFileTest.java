@@ -178,8 +178,7 @@ class ExperimentFileTest {
                         "Each fork of throughput: 1 x 1 s warm-up, 1 x 6 s",
                         "aeron-ipc throughput 99 B sends=batched\n");
         assertThat(DryRun.of(home, "run", file, "--suites=roundtrip").plan()).contains("1 row, 3 rounds");
-        assertThat(DryRun.of(home, "run", file, "--", "-wi", "3").plan())
-                .contains("Each fork of throughput: 3 x 4000 ms");
+        assertThat(DryRun.of(home, "run", file, "--", "-wi", "3").plan()).contains("Each fork of throughput: 3 x 4 s");
     }
 
     @Test

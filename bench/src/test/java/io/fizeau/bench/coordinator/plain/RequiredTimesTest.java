@@ -68,7 +68,7 @@ class RequiredTimesTest {
                         "run openloop",
                         "sweep openloop",
                         "jar openloop",
-                        "jar competing",
+                        "run competing",
                         "jar throughput",
                         "jar balancing");
     }
