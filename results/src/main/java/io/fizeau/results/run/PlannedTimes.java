@@ -67,9 +67,12 @@ public record PlannedTimes(
                 Collections.max(List.of(minMeasurement, time)));
     }
 
-    /** Returns JMH's options for the required times that are not zero, rounded up to seconds. */
-    public String requiredOptions() {
-        return (option("-w", minWarmUp) + option("-r", minMeasurement)).strip();
+    /** Returns how a user gives a fork the required times, rounded up to seconds. Plain JMH has no {@code --} and no {@code --duration}. */
+    public String advice(final boolean isPlainJmh) {
+        final String options = (option("-w", minWarmUp) + option("-r", minMeasurement)).strip();
+        return isPlainJmh
+                ? "use '" + options + "'"
+                : "use '-- " + options + (minMeasurement.isZero() ? "'" : "' in place of any --duration");
     }
 
     private static String option(final String name, final Duration time) {

@@ -433,8 +433,8 @@ final class ValidityRules {
                                 > Finding.MAX_AFFECTED_FRACTION
                                         * row.successfulForks().size(),
                         "too short",
-                        "too short for its steady state: use '{options}'",
-                        (run.hasManifest() ? "-- " : "") + times.requiredOptions()));
+                        "too short for its steady state: {advice}",
+                        times.advice(!run.hasManifest())));
     }
 
     private static Stream<Finding> checkWarmUp(final Run run, final Row row) {

@@ -123,7 +123,11 @@ class ValidityRulesTest {
                 .forEach((note, text) -> builder.note(note.name(), text));
 
         assertThat(firstRowValidity().reasons())
-                .isEqualTo(isValid ? List.of() : List.of("too short for its steady state: use '-- -w 6s -r 4s'"));
+                .isEqualTo(
+                        isValid
+                                ? List.of()
+                                : List.of(
+                                        "too short for its steady state: use '-- -w 6s -r 4s' in place of any --duration"));
     }
 
     @Test

@@ -102,7 +102,7 @@ record RowNotes(
         return unmet.stream()
                 .max(Comparator.comparing(times -> times.minWarmUp().plus(times.minMeasurement())))
                 .map(times -> unmet.size() + " of " + NumberFormats.pluralize(rows.size(), "row")
-                        + " may be too short for a steady state: use '-- " + times.requiredOptions() + "'.")
+                        + " may be too short for a steady state: " + times.advice(false) + '.')
                 .stream()
                 .toList();
     }

@@ -25,7 +25,7 @@ public interface Testbed extends AutoCloseable {
      * Runs one step of a sweep, as {@link ForkLauncher#run} runs a planned fork. Only a source of open loops implements this.
      *
      * @param row a planned row with another rate.
-     * @param jmh the options of the planned row, with the step's measurement time.
+     * @param fork the options of the planned row, with the step's measurement time.
      */
     default ForkOutcome runStep(
             final RunFolder folder, final PlannedRow row, final ForkPlan fork, final int index, final int round) {

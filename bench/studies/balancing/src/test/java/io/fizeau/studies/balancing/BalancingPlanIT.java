@@ -34,10 +34,10 @@ class BalancingPlanIT {
             delimiter = '|',
             value = {
                 "-- -p load=0.9 | 1 x 10 s measurement",
-                "--duration 10s | 6 of 12 rows will get no verdict: the steady state needs --duration 20s",
-                "-- -p policy=tied -p fault=slow -p load=0.933 -p clients=2 | 1 of 1 row will get no verdict",
-                "--duration 20s | which the plan includes",
-                "-- -p load=0.9 -p service=exponential:100ms | needs --duration 1916s"
+                "--duration 10s | 6 of 12 rows may be too short for a steady state: use '-- -r 10s' in place of",
+                "-- -p policy=tied -p fault=slow -p load=0.933 -p clients=2 | 1 of 1 row may be too short",
+                "--duration 20s | 1 x 10 s measurement",
+                "-- -p load=0.9 -p service=exponential:100ms | use '-- -r 958s'"
             })
     void shouldDeriveTheDurationFromTheQueues(String options, String text) {
         assertThat(DryRun.of(home, ("run --suites balancing --rounds 2 " + options).split(" "))
