@@ -13,6 +13,11 @@ public interface ForkMetric extends ToDoubleFunction<ForkResult> {
         return Uncertainty.NONE;
     }
 
+    /** Returns whether too few samples lie beyond a percentile. Its {@link #uncertainty} may name another cause first. */
+    default boolean hasFewSamples(final List<ForkResult> forks) {
+        return false;
+    }
+
     /** Returns the value of some forks if it comes from their merged histograms, and not from the value of each. */
     default Optional<MergedPercentile> merge(final List<ForkResult> forks) {
         return Optional.empty();

@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.run.Episodes;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.stats.RatioEstimate;
 import java.util.Arrays;
@@ -182,5 +183,11 @@ public record MergedPercentile(List<Samples> clusters, double percent, double va
             sumOfSquares += (value - mean) * (value - mean);
         }
         return Math.sqrt(sumOfSquares / (values.length - 1) / values.length);
+    }
+
+    /** Returns whether too few samples lie beyond the percentile to support it. */
+    boolean hasFewSamples() {
+        final long count = clusters.stream().mapToLong(Samples::count).sum();
+        return count - Samples.rank(percent, count) < Episodes.ENOUGH;
     }
 }

@@ -125,6 +125,15 @@ public record Percentile(String latencyName, String percentileName) implements F
         return percent() == 100 || isSupported(forks, merged) ? Uncertainty.NONE : Uncertainty.FEW_EPISODES;
     }
 
+    @Override
+    public boolean hasFewSamples(final List<ForkResult> allForks) {
+        final List<ForkResult> forks = withValue(allForks);
+        return percent() < 100
+                && (lacksSamples(forks)
+                        ? !forks.stream().allMatch(this::isSupportedInFile)
+                        : ofAllMessages(forks).hasFewSamples());
+    }
+
     /** A fork of a run folder that reports a distribution has also logged it. Only several forks need them. */
     private boolean hadLog(final ForkResult fork, final int forkCount) {
         return fork.latencies().logs().containsKey(distributionName())
@@ -157,19 +166,15 @@ public record Percentile(String latencyName, String percentileName) implements F
         if (lacksSamples(forks)) {
             return forks.stream().allMatch(this::isSupportedInFile);
         }
-        long count = 0;
         long episodeCount = 0;
-        for (int i = 0; i < forks.size(); i++) {
-            count += merged.clusters().get(i).count();
-            episodeCount += forks.get(i)
-                    .latencies()
+        for (final ForkResult fork : forks) {
+            episodeCount += fork.latencies()
                     .log(distributionName())
                     .episodes()
                     .map(episodes -> episodes.above(merged.valueNs()))
                     .orElse((long) Episodes.ENOUGH);
         }
-        return count - Samples.rank(percent(), count) >= Episodes.ENOUGH
-                && (!isMerged() || episodeCount >= Episodes.ENOUGH);
+        return !merged.hasFewSamples() && (!isMerged() || episodeCount >= Episodes.ENOUGH);
     }
 
     private boolean isSupportedInFile(final ForkResult fork) {

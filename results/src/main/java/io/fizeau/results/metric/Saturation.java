@@ -52,17 +52,20 @@ public final class Saturation {
         return isLatencyUnbounded(fork) || ForkMetrics.secondary(fork, Metrics.UNANSWERED.id()) > MAX_OVERFLOW;
     }
 
-    /** Returns whether the fork ended in a pause, or a tenth of its messages were delayed for a tenth of its time. */
+    /** Returns whether the fork ended in a pause, or a tenth of its answered messages were delayed for a tenth of its time. */
     public static boolean hasLongPause(final ForkResult fork) {
         final Samples responsesNs = fork.latencies().samples("response");
+        // Missing messages have the highest ranks.
+        final double answeredFraction =
+                Math.max(0, 1 - OpenLoopMetrics.missingCount(fork) / (double) responsesNs.count());
         return OpenLoopMetrics.acceptedInTimeFraction(fork) < OpenLoopMetrics.MIN_ACCEPTED_FRACTION
                 || (responsesNs.count() > 0
-                        && responsesNs.percentile(90) - responsesNs.percentile(1)
+                        && responsesNs.percentile(90 * answeredFraction) - responsesNs.percentile(1)
                                 > 1e6 * OpenLoopMetrics.measuredMs(fork) / 10);
     }
 
     /** Returns whether a longer fork would have higher latencies, because a queue that cannot drop was growing. */
-    static boolean isLatencyUnbounded(final ForkResult fork) {
+    public static boolean isLatencyUnbounded(final ForkResult fork) {
         return isSaturated(fork) || hasQueue(fork, Metrics.BLOCKING_QUEUE);
     }
 

@@ -69,7 +69,10 @@ public record PlannedTimes(
 
     /** Returns how a user gives a fork the required times, rounded up to seconds. Plain JMH has no {@code --} and no {@code --duration}. */
     public String advice(final boolean isPlainJmh) {
-        final String options = (option("-w", minWarmUp) + option("-r", minMeasurement)).strip();
+        final String options = ((warmUp.isZero() && !minWarmUp.isZero() ? "-wi 1 " : "")
+                        + option("-w", minWarmUp)
+                        + option("-r", minMeasurement))
+                .strip();
         return isPlainJmh
                 ? "use '" + options + "'"
                 : "use '-- " + options + (minMeasurement.isZero() ? "'" : "' in place of any --duration");

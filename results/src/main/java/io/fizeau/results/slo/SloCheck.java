@@ -132,7 +132,10 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
         if (Saturation.isOverloaded(fork)) {
             return LinkLoad.of(fork).isRelayLimited()
                     ? new SloCheck(SloVerdict.FAILS, "the link emulator was too slow", SloCause.EMULATOR)
-                    : new SloCheck(SloVerdict.FAILS, "saturated", SloCause.SATURATION);
+                    : new SloCheck(
+                            SloVerdict.FAILS,
+                            Saturation.isLatencyUnbounded(fork) ? "saturated" : "requests unanswered",
+                            SloCause.SATURATION);
         }
         if (!fork.entry().ok()) {
             return undecided("a fork failed", SloCause.FAILED_FORK);
@@ -169,10 +172,11 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
             return uncertain;
         }
         final Uncertainty uncertainty = value.uncertainty();
-        final boolean isSparse = value.isUncertain() && !uncertainty.isBias();
+        final Optional<MergedPercentile> merged = metric.forkMetric().merge(forks);
+        final boolean isSparse = value.isUncertain()
+                && (!uncertainty.isBias() || metric.forkMetric().hasFewSamples(forks));
         final SloCheck within = isSparse || value.isLowerBound() ? uncertain : MET;
         final SloCheck beyond = beyond(name + " over " + NumberFormats.duration((double) limitNs), uncertainty);
-        final Optional<MergedPercentile> merged = metric.forkMetric().merge(forks);
         if (merged.isEmpty()) {
             return ofForks(forks, fork -> metric.valueIn(fork) > limitNs ? beyond : within);
         }

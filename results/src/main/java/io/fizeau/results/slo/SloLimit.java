@@ -78,13 +78,9 @@ public record SloLimit(String name, double percentile, long limitNs, String text
         return new ResultsException("--slo " + text + " is invalid: " + reason);
     }
 
-    /** Returns the time in which messages at a rate give each limited percentile enough samples beyond it; zero without such a limit. */
-    public static Duration sampleTime(final List<SloLimit> limits, final double ratePerSecond) {
-        final double messages = limits.stream()
-                .filter(limit -> !limit.isMax())
-                .mapToDouble(limit -> MIN_TAIL_SAMPLES * 100 / (100 - limit.percentile()))
-                .max()
-                .orElse(0);
+    /** Returns the time in which messages at a rate give this percentile enough samples beyond it; zero for the maximum. */
+    public Duration sampleTime(final double ratePerSecond) {
+        final double messages = isMax() ? 0 : MIN_TAIL_SAMPLES * 100 / (100 - percentile());
         return Duration.ofMillis((long) Math.ceil(1_000 * messages / ratePerSecond));
     }
 }

@@ -223,7 +223,7 @@ final class SweepDocument {
                         + (Double.isNaN(bracket.failedPerSecond())
                                 ? ""
                                 : ", and all forks failed at " + NumberFormats.rate(bracket.failedPerSecond())
-                                        + "/s and above" + failureNote);
+                                        + "/s and above" + failureNote + "; --from sets a lower start");
             case "NO_LIMIT" ->
                 "over " + NumberFormats.rate(bracket.sustainedPerSecond()) + "/s, the highest rate that can be offered";
             default ->

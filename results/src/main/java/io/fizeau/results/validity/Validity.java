@@ -51,7 +51,8 @@ public record Validity(List<Finding> findings) {
      */
     public Validity ofVerdict(final boolean isFailure) {
         return new Validity(findings.stream()
-                .filter(finding -> !isFailure || finding.kind().category() != FindingCategory.DELIVERY)
+                .filter(finding ->
+                        !isFailure || !finding.invalidates() || finding.kind().category() != FindingCategory.DELIVERY)
                 .toList());
     }
 

@@ -417,11 +417,12 @@ final class ValidityRules {
     private static Stream<Finding> checkTimes(final Run run, final Row row) {
         final List<PlannedTimes> shortForks = new ArrayList<>();
         for (final ForkResult fork : row.successfulForks()) {
-            final Duration needed = Duration.ofSeconds(Math.round(ForkMetrics.count(fork, WarmUpMetrics.NEEDED_TIME)));
+            final Duration needed =
+                    Duration.ofSeconds(Math.round(ForkMetrics.secondary(fork, WarmUpMetrics.NEEDED_TIME)));
             final PlannedTimes times = PlannedTimes.of(fork).requiring(needed);
-            final Duration furtherWarmUp = ForkMetrics.count(fork, WarmUpMetrics.LINK_FULL) == 1
+            final Duration furtherWarmUp = ForkMetrics.secondary(fork, WarmUpMetrics.LINK_FULL) == 1
                     ? times.minWarmUp()
-                    : Duration.ofMillis(Math.round(ForkMetrics.count(fork, WarmUpMetrics.TIME)));
+                    : Duration.ofMillis(Math.round(ForkMetrics.secondary(fork, WarmUpMetrics.TIME)));
             if (times.isTooShort(furtherWarmUp)) {
                 shortForks.add(times);
             }

@@ -8,10 +8,12 @@ import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
+import io.fizeau.results.suite.Metrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +87,34 @@ class ShowSloTest {
         }
 
         assertOnlyRow(ExitStatus.FAILED, "FAILS", "saturated in 2 of 2 forks");
+    }
+
+    @Test
+    void shouldNotCallAServerSaturatedThatLeavesRequestsUnanswered() throws IOException {
+        for (int round = 0; round < 2; round++) {
+            run.customMetrics(
+                    round,
+                    "OpenLoopBenchmark.offered",
+                    Map.of("transport", "tcp-nio", "rate", "1000"),
+                    1_000,
+                    Map.of(
+                            "response:p50",
+                            8e3,
+                            "response:p99",
+                            9e3,
+                            "response:max",
+                            9e3,
+                            "messages:scheduled",
+                            1e3,
+                            "messages:accepted",
+                            1e3,
+                            "messages:onTime",
+                            1e3,
+                            Metrics.UNANSWERED.id(),
+                            0.05));
+        }
+
+        assertOnlyRow(ExitStatus.FAILED, "FAILS", "requests unanswered in 2 of 2 forks");
     }
 
     @Test

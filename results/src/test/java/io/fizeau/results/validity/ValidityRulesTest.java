@@ -102,16 +102,22 @@ class ValidityRulesTest {
         "5, 4, 0, 0, false",
         "6, 3, 0, 0, false",
         "1, 4, 5000, 0, true",
+        "1, 4, 3000, 0, false",
         "1, 4, 0, 1, true",
         "1, 3, 0, 1, false"
     })
     void shouldCompareTheTimesOfAForkWithWhatItsRowRequires(
             long warmUp, long measurement, double adaptiveMs, double linkFull, boolean isValid) {
-        builder.overLink(
+        // Every iteration repeats the evidence of the warm-up.
+        String metric = "\"%s\": {\"score\": %2$s, \"scoreUnit\": \"ms\", \"rawData\": [[%2$s, %2$s]]}";
+        builder.fork(
                 0,
-                "ThroughputBenchmark.oneWay",
+                RunFolderBuilder.ONE_WAY,
                 Map.of("transport", "tcp-nio"),
-                Map.of(WarmUpMetrics.TIME, adaptiveMs, WarmUpMetrics.LINK_FULL, linkFull));
+                "thrpt",
+                "{\"score\": 1000, \"scoreUnit\": \"ops/s\", \"rawData\": [[1000, 1000]]}",
+                '{' + metric.formatted(WarmUpMetrics.TIME, adaptiveMs) + ", "
+                        + metric.formatted(WarmUpMetrics.LINK_FULL, linkFull) + '}');
         new PlannedTimes(
                         Duration.ofSeconds(warmUp),
                         Duration.ZERO,

@@ -10,6 +10,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.settings.Quantity;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.PlannedTimes;
+import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -30,14 +31,15 @@ record RowNotes(
         List<PlannedRow> rows,
         NetworkPath path,
         Function<PlannedRow, ForkPlan> forks,
-        Function<PlannedRow, Transports> registry) {
+        Function<PlannedRow, Transports> registry,
+        List<SloLimit> limits) {
 
     /** A part of one further period hardly changes the mean of so many. */
     private static final int MIN_AVERAGED_PERIODS = 20;
 
     /** Returns one sentence for each note. */
     List<String> all() {
-        return Stream.of(timeNotes(), excerptNotes(), streamNotes(), orderNotes())
+        return Stream.of(timeNotes(), sampleNotes(), excerptNotes(), streamNotes(), orderNotes())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -104,6 +106,24 @@ record RowNotes(
                 .map(times -> unmet.size() + " of " + NumberFormats.pluralize(rows.size(), "row")
                         + " may be too short for a steady state: " + times.advice(false) + '.')
                 .stream()
+                .toList();
+    }
+
+    /** Names the latency limits for whose percentile a row measures too few messages. */
+    private List<String> sampleNotes() {
+        return limits.stream()
+                .flatMap(limit -> rows.stream()
+                        .flatMap(row -> Stream.of(TimingRules.sampleTime(limit, row, path.ofRow(row.params())))
+                                .filter(time -> time.compareTo(forks.apply(row)
+                                                .timing()
+                                                .measuredTime()
+                                                .plusMillis(1)
+                                                .multipliedBy(row.rounds()))
+                                        > 0))
+                        .max(Comparator.naturalOrder())
+                        .map(time -> limit.name() + " needs --duration " + (time.toSeconds() + 1)
+                                + "s; with less, it meets its limit only if the maximum does.")
+                        .stream())
                 .toList();
     }
 }

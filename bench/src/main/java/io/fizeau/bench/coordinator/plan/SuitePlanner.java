@@ -136,7 +136,13 @@ public final class SuitePlanner implements RowCatalog {
                 Stream.of(
                                 links.notes(),
                                 validation.partialOptionWarnings(),
-                                new RowNotes(rows, request.path(), fork, registry).all())
+                                new RowNotes(
+                                                rows,
+                                                request.path(),
+                                                fork,
+                                                registry,
+                                                request.isSweep() ? List.of() : experiment.get(ExperimentKeys.SLO))
+                                        .all())
                         .flatMap(List::stream)
                         .toList());
     }

@@ -56,7 +56,8 @@ record SweepRequest(Experiment experiment) {
                     || argument.startsWith(IterationExtension.PARAM + '=')) {
                 throw new ExperimentException(
                         ExperimentYaml.JMH,
-                        "JMH's " + argument + " is not supported in a sweep: use --time and --arrivals");
+                        "JMH's " + argument
+                                + " is not supported in a sweep: it chooses the warm-up itself, and has --time and --arrivals");
             }
         }
     }

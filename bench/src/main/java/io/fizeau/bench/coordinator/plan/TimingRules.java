@@ -12,6 +12,7 @@ import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.Priming;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.suite.SuiteTimes;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.run.WorkloadLabel;
@@ -19,6 +20,7 @@ import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.LoadModel;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -101,12 +103,13 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
         if (!duration.isZero()) {
             return atLeast(part(duration, iterationsPerRow), minBlock);
         }
-        final Duration sampleTime = part(SloLimit.sampleTime(limits, ratePerSecond(row, path)), iterationsPerRow);
+        final Duration sampleTime = limits.stream()
+                .map(limit -> part(sampleTime(limit, row, path), iterationsPerRow))
+                .filter(time -> time.compareTo(MAX_SAMPLE_TIME) <= 0)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
         final Duration time = atLeast(
-                Collections.max(List.of(
-                        ofPreset,
-                        workloadTime(iterationsPerRow),
-                        sampleTime.compareTo(MAX_SAMPLE_TIME) > 0 ? Duration.ZERO : sampleTime)),
+                Collections.max(List.of(ofPreset, workloadTime(iterationsPerRow), sampleTime)),
                 needs.preferred().measurement());
         return atLeast(path.hasChangingRate() ? path.representativeTime(time) : time, minBlock);
     }
@@ -118,15 +121,16 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
         return duration.isZero() ? DEFAULT_BLOCK : MIN_BLOCK;
     }
 
-    /** Returns the rate of the messages whose latency a limit applies to; infinite if there are none. */
-    private double ratePerSecond(final PlannedRow row, final NetworkPath path) {
-        if (!benchmark.suite().descriptor().messageLatency()) {
-            return Double.POSITIVE_INFINITY;
+    /** Returns the measured time of a row that gives a limit enough samples; zero if the row has no messages that it applies to. */
+    static Duration sampleTime(final SloLimit limit, final PlannedRow row, final NetworkPath path) {
+        if (!Suites.forPlanning(row.benchmark()).descriptor().messageLatency()) {
+            return Duration.ZERO;
         }
         final String rate = row.params().get(Params.RATE);
-        return rate == null
-                ? 1e9 / (double) path.roundTrip().plus(LOCAL_ROUND_TRIP).toNanos()
-                : Arrivals.parseRate(rate);
+        return limit.sampleTime(
+                rate == null
+                        ? 1e9 / (double) path.roundTrip().plus(LOCAL_ROUND_TRIP).toNanos()
+                        : Arrivals.parseRate(rate));
     }
 
     /** Returns the time that covers a trace, or the rare pauses that make the tail of an open loop. */

@@ -21,6 +21,7 @@ import io.fizeau.results.slo.SloVerdict;
 import io.fizeau.results.suite.Metrics;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,9 +110,9 @@ final class RowSweep {
 
     /** Returns the time that gives each percentile enough samples; empty if it exceeds the longest step. */
     private Optional<Duration> sampleTime(final double ratePerSecond) {
-        final List<SloLimit> limits = Stream.concat(plan.limits().stream(), Stream.of(SHOWN_PERCENTILE))
-                .toList();
-        return Optional.of(SloLimit.sampleTime(limits, ratePerSecond))
+        return Stream.concat(plan.limits().stream(), Stream.of(SHOWN_PERCENTILE))
+                .map(limit -> limit.sampleTime(ratePerSecond))
+                .max(Comparator.naturalOrder())
                 .filter(time -> time.compareTo(ExperimentKeys.MAX_STEP_TIME) <= 0);
     }
 

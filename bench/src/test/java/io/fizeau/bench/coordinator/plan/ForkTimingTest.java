@@ -39,6 +39,7 @@ class ForkTimingTest {
         "p99.9=1ms, 200, 55",
         "p99.99=1ms, 100k, 30",
         "max=1ms, 1k, 30",
+        "p99.9=1ms p99.99=9ms, 100, 110",
         "p99.99=1ms, 10, 30"
     })
     void shouldMeasureEnoughMessagesForALimitUnlessThatTakesTooLong(String limit, String rate, long seconds) {
@@ -46,13 +47,26 @@ class ForkTimingTest {
                 .with(ExperimentKeys.SUITES, List.of("openloop"))
                 .with(ExperimentKeys.ROUNDS, 4)
                 .with(ExperimentKeys.RATES, List.of(rate))
-                .with(ExperimentKeys.SLO, SloLimit.parse(List.of(limit)));
+                .with(ExperimentKeys.SLO, SloLimit.parse(List.of(limit.split(" "))));
 
         assertThat(timing(experiment).measuredTime().multipliedBy(4).toSeconds())
                 .isEqualTo(seconds);
         assertThat(timing(experiment.with(ExperimentKeys.DURATION, Duration.ofSeconds(8)))
                         .measuredTime())
                 .hasSeconds(2);
+    }
+
+    @Test
+    void shouldNameTheTimeOfALimitThatItDoesNotPlan() {
+        Experiment experiment = ROUND_TRIP
+                .with(ExperimentKeys.SUITES, List.of("openloop"))
+                .with(ExperimentKeys.RATES, List.of("100"))
+                .with(ExperimentKeys.SLO, SloLimit.parse(List.of("p99.9=1ms", "p99.99=9ms")));
+
+        assertThat(Plans.plan(experiment, Plans.HOST).notes())
+                .singleElement()
+                .asString()
+                .startsWith("p99.99 needs --duration 1101s");
     }
 
     @Test
