@@ -370,7 +370,7 @@
   </build>
 
   <profiles>
-    <!-- `./mvnw -Dfast -Prelease package` builds target/fizeau-VERSION.tar.gz, which needs only a Java runtime. -->
+    <!-- `./mvnw -Dfast -Prelease package` builds target/fizeau-VERSION-PLATFORM.tar.gz, which needs only a Java runtime. -->
     <profile>
       <id>release</id>
       <build>
@@ -403,11 +403,12 @@
                 </goals>
                 <configuration>
                   <finalName>fizeau-${project.version}</finalName>
-                  <appendAssemblyId>false</appendAssemblyId>
                   <attach>false</attach>
                   <tarLongFileMode>gnu</tarLongFileMode>
                   <descriptors>
-                    <descriptor>src/release/archive.xml</descriptor>
+                    <descriptor>src/release/linux-x86_64.xml</descriptor>
+                    <descriptor>src/release/linux-aarch64.xml</descriptor>
+                    <descriptor>src/release/macos.xml</descriptor>
                   </descriptors>
                 </configuration>
               </execution>

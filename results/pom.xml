@@ -134,7 +134,7 @@
   </build>
 
   <profiles>
-    <!-- The release archive has DuckDB's native libraries for all supported platforms. -->
+    <!-- The release archive of each platform has DuckDB's native library for it. -->
     <profile>
       <id>release</id>
       <build>

@@ -3,7 +3,7 @@
 suites: [roundtrip, throughput, recovery]
 transports: [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc]
 rounds: 4
-sequential: true # later rounds measure only the rows that are still unclear
+sequential: true # a table gets further rounds while one of its rows is unclear
 timeLimit: 150s
 warmup: 600ms
 jmh: -r 600ms

@@ -34,8 +34,11 @@ def home() -> Path:
 
 
 def work() -> Path:
-    """Returns the parent of the launcher's outputs. A release never writes to its installation."""
-    return Path(os.environ.get("FIZEAU_WORK") or ".").resolve() if (home() / "lib").is_dir() else home()
+    """Returns the parent of the launcher's outputs: the current directory, or the clone that contains it."""
+    if os.environ.get("FIZEAU_WORK"):
+        return Path(os.environ["FIZEAU_WORK"]).resolve()
+    here = Path.cwd().resolve()
+    return home() if here.is_relative_to(home()) and not (home() / "lib").is_dir() else here
 
 
 def reference(name: str) -> Path:

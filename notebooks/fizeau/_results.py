@@ -40,7 +40,7 @@ _TRAILING = [
     *("limited_by", "reasons", "lead_metric", "colour", "started_at", "row"),
 ]
 _VALUES = ["metric", "value", "low", "high", "unit", "valid", "uncertain", "lower_bound"]
-_DETAILS = ["interval", "min", "max", "forks", "rescaled", "jmh_score", "jmh_error", "better", "label", "text"]
+_DETAILS = ["interval", "min", "max", "forks", "jmh_score", "jmh_error", "better", "label", "text"]
 # A name such as 1 or true must stay text, and a column without any value must keep its type.
 _TEXT_COLUMNS = """run side label jdk commit location name title scenario suite benchmark benchmark_full mode jvm_args
     parameter text unit metric metric_label lead_metric result baseline baseline_run value_text outcome interval reasons
@@ -198,7 +198,7 @@ class Results:
         frame = self._rows.merge(metrics, on=_KEY, how="left")
         frame["metric"] = frame.metric.fillna(frame.lead_metric)
         frame["interval"] = pd.Series("95% CI within the run", index=frame.index).where(frame.low.notna())
-        for flag in ("uncertain", "lower_bound", "rescaled"):
+        for flag in ("uncertain", "lower_bound"):
             frame[flag] = frame[flag].eq(True)
         return frame[[*_LEADING, *self._export.parameters, *_VALUES, *_DETAILS, *_TRAILING]]
 

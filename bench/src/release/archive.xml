@@ -1,13 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The release archive: the launcher, the jars and native libraries in lib, a Maven repository with the SPI, the docs, the notebooks and the reference runs. -->
-<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
-          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-          xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 http://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <id>release</id>
-  <formats>
-    <format>tar.gz</format>
-  </formats>
-  <baseDirectory>fizeau-${project.version}</baseDirectory>
+<!-- What the archives of all platforms have: the launcher, the jars in lib, a Maven repository with the SPI, the docs, the notebooks and the reference runs. -->
+<component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0">
   <files>
     <file>
       <source>../fizeau</source>
@@ -36,6 +29,10 @@
       <outputDirectory>repository/io/fizeau/fizeau-tck/${project.version}</outputDirectory>
       <destName>fizeau-tck-${project.version}.pom</destName>
     </file>
+    <file>
+      <source>../LICENSE</source>
+      <outputDirectory>notebooks</outputDirectory>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -55,10 +52,6 @@
       <includes>
         <include>fizeau-tck-${project.version}*.jar</include>
       </includes>
-    </fileSet>
-    <fileSet>
-      <directory>../results/target/duckdb</directory>
-      <outputDirectory>lib</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>../transports/plugins/netty/target/plugin</directory>
@@ -87,4 +80,4 @@
       </includes>
     </fileSet>
   </fileSets>
-</assembly>
+</component>

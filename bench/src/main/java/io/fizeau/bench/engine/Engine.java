@@ -33,6 +33,7 @@ public final class Engine {
     private final Map<PlannedRow, Duration> forkTimes = new HashMap<>(); // each row's share of its last round
     private final Set<String> failedServers = new HashSet<>();
     private int failedForkCount; // written by recordOutcome
+    private Duration recordedTime = Duration.ZERO; // written by runStage
 
     /**
      * Creates an engine.
@@ -73,35 +74,71 @@ public final class Engine {
     /**
      * Runs all rounds. Stops early if the run is interrupted or a file cannot be written.
      *
-     * @param sequentialStop adds rounds for the rows that have no verdict yet; empty to run exactly the scheduled rounds.
+     * @param sequentialStop adds rounds for the scenarios that have no verdict yet; empty to run exactly the scheduled rounds.
      */
     public RunOutcome run(final Optional<SequentialStop> sequentialStop) {
-        final Predicate<PlannedRow> isNeeded = row -> !isAbandoned(row)
-                && sequentialStop.map(stop -> stop.needsMoreRounds(row)).orElse(true);
-        int rounds = schedule.rounds();
+        final List<List<PlannedRow>> stages =
+                sequentialStop.map(stop -> stop.stages(schedule)).orElse(List.of(schedule.rows()));
+        final Set<PlannedRow> laterRows = new HashSet<>(schedule.rows());
         int finishedRounds = 0;
-        Duration recordedTime = Duration.ZERO;
-        sequentialStop.ifPresent(stop -> writer.onStoppingStatus(stop.status(), schedule.rounds()));
-        for (int round = 0; round < rounds && !isStopped() && !areAllAbandoned(); round++) {
-            recordedTime = recordedTime.plus(runRound(round, isNeeded));
-            if (sequentialStop.isPresent() && !isStopped()) {
-                final SequentialStop stop = sequentialStop.get();
-                stop.onRoundEnd(writer, round + 1, recordedTime.plus(scenarioRunner.controlTime()), forkTimes);
-                rounds = stop.plannedRounds(round + 1);
-                writer.onStoppingStatus(stop.status(), rounds);
+        for (final List<PlannedRow> stage : stages) {
+            stage.forEach(laterRows::remove);
+            sequentialStop.ifPresent(stop -> {
+                stop.beginStage(stage, shareOfTime(laterRows));
+                writer.onStoppingStatus(stop.status(), schedule.rounds());
+            });
+            finishedRounds = runStage(Set.copyOf(stage), laterRows, sequentialStop);
+            if (isStopped()) {
+                break;
             }
-            if (!isStopped()) {
-                finishedRounds++;
-                progress.onRoundEnd(rounds, remainingForks(isNeeded, finishedRounds, rounds));
+            if (!laterRows.isEmpty()) {
+                progress.onSuiteEnd(writer::read);
             }
         }
         scenarioRunner.close();
         final boolean isComplete = !isStopped();
-
         writer.finish(
                 isComplete,
                 isComplete ? "" : RunOutcome.stopReason("in round " + (finishedRounds + 1), writer.writeError()));
         return new RunOutcome(!isStopped(), writer.writeError(), failedForkCount);
+    }
+
+    /** Returns the fraction of the estimated time that does not belong to some rows. */
+    private double shareOfTime(final Set<PlannedRow> laterRows) {
+        final Duration later =
+                schedule.estimatedDuration(row -> laterRows.contains(row) ? schedule.forkTime(row) : Duration.ZERO);
+        return 1
+                - (double) later.toMillis()
+                        / Math.max(1, schedule.estimatedDuration().toMillis());
+    }
+
+    /** Runs all rounds of some rows, and returns the number of the finished ones. */
+    private int runStage(
+            final Set<PlannedRow> rows,
+            final Set<PlannedRow> laterRows,
+            final Optional<SequentialStop> sequentialStop) {
+        final Predicate<PlannedRow> isNeeded = row -> rows.contains(row)
+                && !isAbandoned(row)
+                && sequentialStop.map(stop -> stop.needsMoreRounds(row)).orElse(true);
+        int rounds = schedule.rounds();
+        int finishedRounds = 0;
+        while (finishedRounds < rounds && !isStopped() && !rows.stream().allMatch(this::isAbandoned)) {
+            recordedTime = recordedTime.plus(runRound(finishedRounds, isNeeded));
+            if (isStopped()) {
+                break;
+            }
+            finishedRounds++;
+            if (sequentialStop.isPresent()) {
+                final SequentialStop stop = sequentialStop.get();
+                stop.onRoundEnd(writer, finishedRounds, recordedTime.plus(scenarioRunner.controlTime()), forkTimes);
+                rounds = stop.plannedRounds(finishedRounds);
+                writer.onStoppingStatus(stop.status(), rounds);
+            }
+            final Map<PlannedRow, Integer> remaining = new HashMap<>(remainingForks(isNeeded, finishedRounds, rounds));
+            remaining.putAll(remainingForks(laterRows::contains, 0, schedule.rounds()));
+            progress.onRoundEnd(rounds, remaining);
+        }
+        return finishedRounds;
     }
 
     private Map<PlannedRow, Integer> remainingForks(
@@ -113,10 +150,6 @@ public final class Engine {
 
     private boolean isStopped() {
         return isInterrupted.getAsBoolean() || !writer.writeError().isEmpty();
-    }
-
-    private boolean areAllAbandoned() {
-        return schedule.rows().stream().allMatch(this::isAbandoned);
     }
 
     private boolean isAbandoned(final PlannedRow row) {

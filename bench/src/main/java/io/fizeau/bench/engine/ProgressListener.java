@@ -50,6 +50,9 @@ public interface ProgressListener extends AutoCloseable {
      */
     default void onRoundEnd(final int rounds, final Map<PlannedRow, Integer> remainingForks) {}
 
+    /** Reports that a suite has all its rounds, and that the next one starts with its first. */
+    default void onSuiteEnd(final Supplier<Optional<Run>> results) {}
+
     /** Stops the display. Idempotent. */
     @Override
     default void close() {}

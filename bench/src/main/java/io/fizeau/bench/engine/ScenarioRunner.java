@@ -144,7 +144,10 @@ final class ScenarioRunner implements AutoCloseable {
 
     /** Keeps only the failures that the suspension does not explain. */
     private Attempt repeatAfterSuspension(final Attempt attempt, final List<GroupMember> forks) {
-        progress.onMessage("The run was suspended: repeating the forks that were running.");
+        // Many tools send SIGCONT after SIGTERM.
+        if (!isStopped.getAsBoolean()) {
+            progress.onMessage("The run was suspended: repeating the forks that were running.");
+        }
         return attempt.keeping((row, outcome) -> outcome.hasViolation()
                 || (failedRegardlessOfSlices(outcome)
                         && forks.get(attempt.rows().indexOf(row)).hasExitedByItself()));

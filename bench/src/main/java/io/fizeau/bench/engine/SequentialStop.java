@@ -7,10 +7,13 @@ import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The progress of a sequential run: which rows need more rounds, and when to stop. Not thread-safe. */
 public final class SequentialStop {
@@ -22,17 +25,27 @@ public final class SequentialStop {
 
     private final SequentialStoppingRule rule;
     private final boolean growsWithWork;
+    private final Function<PlannedRow, String> stageName;
     private Duration timeLimit;
     private StoppingStatus status;
-    private Optional<Set<RowKey>> unresolvedRows = Optional.empty();
+    private Set<RowKey> stageRows = Set.of();
+    private double shareOfLimit = 1;
+    private StoppingState earlierState = StoppingState.RESOLVED;
+    private Set<RowKey> unresolvedRows = Set.of();
 
     /**
      * Creates the stopping state. Only time spent in forks counts towards the time limit. The first interim analysis
      * takes place even if the limit has been exceeded.
      *
      * @param growsWithWork whether {@link #LIMIT_FACTOR} can raise the limit.
+     * @param stageName rows with the same name finish their rounds before those with the next name start.
      */
-    public SequentialStop(final SequentialStoppingRule rule, final Duration timeLimit, final boolean growsWithWork) {
+    public SequentialStop(
+            final SequentialStoppingRule rule,
+            final Duration timeLimit,
+            final boolean growsWithWork,
+            final Function<PlannedRow, String> stageName) {
+        this.stageName = stageName;
         this.rule = rule;
         this.growsWithWork = growsWithWork;
         this.timeLimit = timeLimit;
@@ -42,6 +55,28 @@ public final class SequentialStop {
     /** Returns a time limit that grows with the work, given the time up to the first analysis. */
     public static Duration grownLimit(final Duration limit, final Duration firstRounds) {
         return Collections.max(List.of(limit, firstRounds.multipliedBy(LIMIT_FACTOR)));
+    }
+
+    /** Returns the groups of rows that run one after the other. */
+    List<List<PlannedRow>> stages(final Schedule schedule) {
+        return List.copyOf(schedule.rows().stream()
+                .collect(Collectors.groupingBy(stageName, LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+
+    /**
+     * Starts the rounds of a stage.
+     *
+     * @param share the fraction of the time limit that this stage and the earlier ones may take together.
+     */
+    void beginStage(final List<PlannedRow> rows, final double share) {
+        if (status.state() == StoppingState.TIME_LIMIT || status.state() == StoppingState.MAX_ROUNDS) {
+            earlierState = status.state();
+        }
+        status = status.withState(StoppingState.RUNNING);
+        stageRows = rows.stream().map(SequentialStop::key).collect(Collectors.toSet());
+        unresolvedRows = stageRows;
+        shareOfLimit = share;
     }
 
     StoppingStatus status() {
@@ -60,7 +95,7 @@ public final class SequentialStop {
      * finds it unresolved again.
      */
     boolean needsMoreRounds(final PlannedRow row) {
-        return unresolvedRows.map(rows -> rows.contains(key(row))).orElse(true);
+        return unresolvedRows.contains(key(row));
     }
 
     private static RowKey key(final PlannedRow row) {
@@ -90,13 +125,12 @@ public final class SequentialStop {
             return;
         }
         final Optional<RunEvaluation> evaluation = writer.read().map(RunEvaluation::interim);
-        final Set<RowKey> rows = evaluation.map(rule::unresolvedRows).orElse(Set.of());
-        unresolvedRows = Optional.of(rows);
-        if (rows.isEmpty()) {
+        unresolvedRows = evaluation.map(rule::unresolvedRows).orElse(Set.of()).stream()
+                .filter(stageRows::contains)
+                .collect(Collectors.toSet());
+        if (unresolvedRows.isEmpty()) {
             status = status.withState(
-                    evaluation.filter(rule::isTestable).isPresent()
-                            ? StoppingState.RESOLVED
-                            : StoppingState.NOTHING_TESTABLE);
+                    evaluation.filter(rule::isTestable).isPresent() ? earlierState : StoppingState.NOTHING_TESTABLE);
         } else if (isLastAnalysis || isOutOfTime(elapsed, forkTimes)) {
             status = status.withState(StoppingState.TIME_LIMIT);
         } else if (rule.roundsAtNextLook(finishedRounds) == 0) {
@@ -110,6 +144,6 @@ public final class SequentialStop {
                 .filter(row -> needsMoreRounds(row.getKey()))
                 .map(Map.Entry::getValue)
                 .reduce(elapsed, Duration::plus);
-        return end.compareTo(timeLimit) > 0;
+        return end.toMillis() > shareOfLimit * timeLimit.toMillis();
     }
 }

@@ -22,6 +22,7 @@ import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Notes;
+import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
@@ -38,6 +39,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -372,13 +374,59 @@ class EngineTest {
         Run run = run(
                 4,
                 Optional.of(new SequentialStop(
-                        new SequentialStoppingRule(0, RunChecks.DEFAULT), Duration.ofSeconds(250), false)));
+                        new SequentialStoppingRule(0, RunChecks.DEFAULT), Duration.ofSeconds(250), false, row -> "")));
 
         // Four rounds take about 165 s, and each further one about 21 s.
         assertThat(RunEvaluation.of(run).comparisons())
                 .extracting(comparison -> comparison.ratio().pairs(), MetricComparison::verdict)
                 .containsExactlyInAnyOrder(tuple(4, Verdict.WORSE), tuple(8, Verdict.INCONCLUSIVE));
         assertThat(run.manifest().stopping().orElseThrow().state()).isEqualTo(StoppingState.TIME_LIMIT);
+    }
+
+    @Test
+    void shouldFinishAndPrintOneSuiteBeforeTheNextStarts() {
+        Run run = runBySuite();
+
+        // The noisy one has half of the time, and its clear row takes part in every round.
+        assertThat(run.manifest().forks())
+                .extracting(fork -> fork.key().benchmark())
+                .isSortedAccordingTo(Comparator.naturalOrder());
+        assertThat(run.rows()).extracting(row -> row.forks().size()).containsExactly(6, 6, 4, 4);
+        assertThat(run.rows()).allMatch(row -> Validity.of(run, row).isValid());
+        assertThat(run.manifest().rounds())
+                .extracting(RoundCounts::planned, RoundCounts::finished)
+                .containsExactly(6, 6);
+        assertThat(run.manifest().stopping().orElseThrow().state()).isEqualTo(StoppingState.TIME_LIMIT);
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .containsSubsequence("[round 6/6", "unclear", "[round 1/4", "[round 4/4, 0 s left]");
+    }
+
+    @Test
+    void shouldKeepAFinishedSuiteWholeIfTheNextIsInterrupted() {
+        isInterrupted = () -> forks.events.size() > 7 * 2 * FakeForks.SLICES;
+
+        Run result = RunReader.read(runBySuite().location());
+
+        assertThat(result.rows()).extracting(row -> row.forks().size()).containsExactly(6, 6, 1, 1);
+        assertThat(RunEvaluation.of(result).comparisons())
+                .extracting(comparison -> comparison.verdict().isTested())
+                .containsExactly(true, false);
+    }
+
+    private Run runBySuite() {
+        benchmarks = List.of("x.Bench.noisy", "x.Bench.steady");
+        forks.warmUp = Duration.ofSeconds(10);
+        int[] count = {0};
+        forks.timeNs = row -> row.name().equals("a")
+                ? 100
+                : row.benchmark().endsWith("steady") ? 120 : count[0]++ % 2 == 0 ? 50 : 200;
+        return run(
+                4,
+                Optional.of(new SequentialStop(
+                        new SequentialStoppingRule(0, RunChecks.DEFAULT),
+                        Duration.ofSeconds(260),
+                        false,
+                        PlannedRow::benchmark)));
     }
 
     @Test
@@ -510,7 +558,7 @@ class EngineTest {
     }
 
     private static SequentialStop gateStop(Duration timeLimit, boolean growsWithWork) {
-        return new SequentialStop(new SequentialStoppingRule(0, MemoryRun.GATE), timeLimit, growsWithWork);
+        return new SequentialStop(new SequentialStoppingRule(0, MemoryRun.GATE), timeLimit, growsWithWork, row -> "");
     }
 
     private RunEvaluation runGate(Duration timeLimit) {

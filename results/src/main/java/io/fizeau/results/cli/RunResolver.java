@@ -58,7 +58,7 @@ final class RunResolver {
         return runs.isEmpty() ? List.of(location) : runs;
     }
 
-    private static boolean exists(final Path location) {
+    static boolean exists(final Path location) {
         return Files.exists(location) || PackedRun.resolveArchive(location).isPresent();
     }
 
@@ -74,7 +74,7 @@ final class RunResolver {
      */
     static Path resolve(final Path runsDirectory, final String argument) {
         try {
-            final Path path = Path.of(argument);
+            final Path path = BundledFiles.locate(Path.of(argument));
             for (final Path candidate : List.of(path, runsDirectory.resolve(path))) {
                 if (ParquetStore.isStore(candidate)
                         && !RunReader.isRunFolder(candidate)

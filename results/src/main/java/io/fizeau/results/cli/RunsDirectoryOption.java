@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 
 /** The {@code --runs} option: the directory in which run names are resolved. Populated by picocli. */
 final class RunsDirectoryOption {
-    /** The parent of default outputs, as a picocli variable: the working tree, or the current directory for a release. */
+    /** The parent of default outputs, as a picocli variable. */
     static final String WORK_DIRECTORY = "${sys:fizeau.work:-${sys:fizeau.home:-.}}";
 
     @Option(

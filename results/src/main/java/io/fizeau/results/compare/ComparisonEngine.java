@@ -117,14 +117,6 @@ final class ComparisonEngine {
                 / Math.min(estimate.value().value(), estimate.baselineValue().value());
     }
 
-    /** Returns the candidate's value of any metric, at the host's speed in the baseline's rounds of a sequential run. */
-    static MetricValue scaledValue(final RowPairing pairing, final Metric metric) {
-        return new ComparisonEngine(ComparisonDesign.SEQUENTIAL)
-                .estimate(pairing, metric, RunChecks.DEFAULT)
-                .comparison()
-                .value();
-    }
-
     /**
      * Returns the comparison before the significance test. Its verdict is {@link Verdict#INCONCLUSIVE} if it qualifies
      * for the test.
@@ -141,11 +133,6 @@ final class ComparisonEngine {
         final RatioEstimate ratio = isConfounded
                 ? RatioEstimate.withoutInterval(0, estimate.baseCount(), estimate.candidateCount(), estimate.ratio())
                 : estimate;
-        // If the baseline went on without the candidate, both values refer to the host's speed in all the baseline's
-        // rounds.
-        final double hostFactor = design == ComparisonDesign.SEQUENTIAL
-                ? geometricMean(List.copyOf(baseline.valuesByRound.values())) / geometricMean(samples.baseline())
-                : 1;
         final boolean isDescriptive = metric.better() == MetricDirection.NEITHER && metric.kind() != MetricKind.COUNTER;
         final Verdict verdict;
         if (isInvalid(pairing.candidate())) {
@@ -178,15 +165,8 @@ final class ComparisonEngine {
                 pairing.key(),
                 metric,
                 checks,
-                hasMeans
-                        ? baseline.value.withGeometricMean(mean(metric, samples.baseline()) * hostFactor)
-                        : baseline.value,
-                hasMeans
-                        ? candidate
-                                .value
-                                .withGeometricMean(mean(metric, samples.candidate()))
-                                .rescaled(hostFactor)
-                        : candidate.value,
+                hasMeans ? baseline.mean(design) : baseline.value,
+                hasMeans ? candidate.mean(design) : candidate.value,
                 design,
                 samples,
                 ratio,
@@ -293,7 +273,7 @@ final class ComparisonEngine {
                 if (design == ComparisonDesign.SEQUENTIAL
                         && !baseline.valuesByRound.isEmpty()
                         && !candidate.valuesByRound.isEmpty()) {
-                    // A row that has its verdict leaves the run, and the later forks of the other side have no partner.
+                    // In a stored run, a row may have stopped before its baseline, whose later forks have no partner.
                     rounds.removeIf(round -> baseline.roundIndexes.getOrDefault(round, 0) > candidate.lastRound
                             || candidate.roundIndexes.getOrDefault(round, 0) > baseline.lastRound);
                 }
@@ -306,20 +286,6 @@ final class ComparisonEngine {
                         List.copyOf(baseline.valuesByRound.values()),
                         List.copyOf(candidate.valuesByRound.values()));
         };
-    }
-
-    /** The geometric mean of the unanswered requests would hide their bursts. */
-    private static double mean(final Metric metric, final List<Double> values) {
-        return metric.id().equals(Metrics.UNANSWERED.id())
-                ? Arrays.stream(ComparisonSamples.toArray(values))
-                        .filter(Double::isFinite)
-                        .average()
-                        .orElse(Double.NaN)
-                : geometricMean(values);
-    }
-
-    private static double geometricMean(final List<Double> values) {
-        return RatioEstimate.geometricMean(ComparisonSamples.toArray(values));
     }
 
     private List<String> notes(final RowPairing pairing, final SideValues baseline, final SideValues candidate) {
@@ -397,6 +363,19 @@ final class ComparisonEngine {
                     .mapToInt(fork -> fork.entry().round())
                     .max()
                     .orElse(-1);
+        }
+
+        /** Returns the mean of all that this side has measured. The geometric mean of the unanswered requests would hide their bursts. */
+        MetricValue mean(final ComparisonDesign design) {
+            final double[] values = ComparisonSamples.toArray(
+                    design == ComparisonDesign.RUNS ? valuesByRun : List.copyOf(valuesByRound.values()));
+            return value.withGeometricMean(
+                    rowMetric.id().equals(Metrics.UNANSWERED.id())
+                            ? Arrays.stream(values)
+                                    .filter(Double::isFinite)
+                                    .average()
+                                    .orElse(Double.NaN)
+                            : RatioEstimate.geometricMean(values));
         }
 
         List<Double> inRounds(final Set<String> rounds) {

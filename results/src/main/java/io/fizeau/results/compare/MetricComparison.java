@@ -165,7 +165,13 @@ public record MetricComparison(
                         || verdict == Verdict.NO_RATIO
                         || !Double.isFinite(valueRatio)
                 ? Double.NaN
-                : valueRatio;
+                : hasUnpairedRounds() ? ratio.ratio() : valueRatio;
+    }
+
+    /** In a stored run, a row may have stopped before its baseline. Only the rounds of both say how they compare. */
+    private boolean hasUnpairedRounds() {
+        return design == ComparisonDesign.SEQUENTIAL && !value.isMerged() && Double.isFinite(ratio.ratio())
+                && value.forks().count() != baselineValue.forks().count();
     }
 
     /** Returns the ratio with three significant digits, or four if its interval is narrower than they can show. */

@@ -1,7 +1,6 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.metric.JarMetrics;
-import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Manifest;
@@ -83,24 +82,13 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
                 .orElse(0);
     }
 
-    /**
-     * Returns the rows that need more rounds. A scenario goes on as a whole if the run looks for changes, or if it
-     * compares a tail, which needs the same rounds of all rows.
-     */
+    /** Returns the rows that need more rounds. A scenario goes on as a whole, so that its values are from the same rounds. */
     public Set<RowKey> unresolvedRows(final RunEvaluation evaluation) {
         return decidingComparisons(evaluation)
                 .filter(comparison -> !isResolved(comparison))
-                .flatMap(comparison -> evaluation.looksForChanges() || comparesTail(evaluation, comparison.row())
-                        ? evaluation.scenario(comparison.row()).members().stream()
-                                .map(ScenarioMember::key)
-                        : Stream.of(comparison.row(), comparison.baseline()))
+                .flatMap(comparison -> evaluation.scenario(comparison.row()).members().stream())
+                .map(ScenarioMember::key)
                 .collect(Collectors.toSet());
-    }
-
-    private boolean comparesTail(final RunEvaluation evaluation, final RowKey row) {
-        final String leadId = evaluation.leadMetric(evaluation.scenario(row)).id();
-        return Stream.concat(Stream.of(leadId), checks.selectedMetrics().stream())
-                .anyMatch(id -> Metrics.percentOf(id) >= MergedPercentile.MIN_PERCENT);
     }
 
     /** Returns whether any comparison that decides when to stop can reach a verdict. */

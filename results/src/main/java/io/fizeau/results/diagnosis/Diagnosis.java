@@ -190,13 +190,15 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
     }
 
     /** Returns what a user can do about this diagnosis of a row, if no setting relieves it. */
-    public String nextStep(final Row row) {
+    public String nextStep(final Row row, final boolean hasProfile) {
         if (!WorkloadLabel.isRequest(row.key().params())) {
             if (bottleneck == Bottleneck.LOSS && isLimitedByBuffer(row, false)) {
                 return "raise receiveBuffer, or send smaller bursts";
             }
             return ofMedian(row).filter(this::hasBusyThread).isPresent()
-                    ? "find the hot spots with 'fizeau run --flamegraph'"
+                    ? (hasProfile
+                            ? "see the hot spots in the profile"
+                            : "find the hot spots with 'fizeau run --flamegraph'")
                     : bottleneck.nextStep();
         }
         // An HTTP server has no flame graph, no other protocol and no message size.

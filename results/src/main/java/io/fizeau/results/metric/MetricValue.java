@@ -18,12 +18,8 @@ import java.util.Optional;
  * @param forks the number, median and range of the forks' values.
  * @param isLowerBound whether the value of any fork is censored, because missing messages were recorded with the
  *     deadline as their latency, or because the fork was overloaded.
- * @param isRescaled whether the value was not measured, but follows from the ratio to a baseline that ran for more rounds.
  */
-public record MetricValue(
-        Metric metric, double value, Summary forks, Uncertainty uncertainty, boolean isLowerBound, boolean isRescaled) {
-    /** The prefix of a rescaled value. */
-    public static final String RESCALED_MARK = "*";
+public record MetricValue(Metric metric, double value, Summary forks, Uncertainty uncertainty, boolean isLowerBound) {
 
     private static final double NS_PER_MS = 1e6;
 
@@ -40,13 +36,12 @@ public record MetricValue(
                 merged.isPresent() ? merged.get().valueNs() : aggregate(rowMetric.metric(), values),
                 Summary.of(values),
                 reader.uncertainty(forks),
-                forks.stream().anyMatch(reader::isCensored),
-                false);
+                forks.stream().anyMatch(reader::isCensored));
     }
 
     /** Aggregates one value per fork. */
     public static MetricValue of(final Metric metric, final double... values) {
-        return new MetricValue(metric, aggregate(metric, values), Summary.of(values), Uncertainty.NONE, false, false);
+        return new MetricValue(metric, aggregate(metric, values), Summary.of(values), Uncertainty.NONE, false);
     }
 
     /** Skips values that are not finite. Uses the median instead of the geometric mean if a value is not positive. */
@@ -68,12 +63,7 @@ public record MetricValue(
     /** Returns a copy whose value is the given geometric mean. */
     public MetricValue withGeometricMean(final double mean) {
         return new MetricValue(
-                metric.withAggregation(Aggregation.GEOMETRIC_MEAN), mean, forks, uncertainty, isLowerBound, isRescaled);
-    }
-
-    /** Returns a copy that is multiplied by a factor, and marked unless that is 1. */
-    public MetricValue rescaled(final double factor) {
-        return factor == 1 ? this : new MetricValue(metric, value * factor, forks, uncertainty, isLowerBound, true);
+                metric.withAggregation(Aggregation.GEOMETRIC_MEAN), mean, forks, uncertainty, isLowerBound);
     }
 
     /** Returns whether a comparison has raised this value to the metric's floor. */
@@ -102,8 +92,7 @@ public record MetricValue(
     }
 
     /**
-     * Returns the value with its unit, prefixed with {@code >=} if it is a lower bound, with {@code ~} if it is
-     * uncertain, and with {@code *} if it is rescaled.
+     * Returns the value with its unit, prefixed with {@code >=} if it is a lower bound, and with {@code ~} if it is uncertain.
      */
     public String text() {
         if (!isPresent()) {
@@ -114,8 +103,7 @@ public record MetricValue(
         }
         final boolean isRaised = isRaised();
         final String prefix = isRaised ? "<" : isLowerBound ? ">=" : isUncertain() ? "~" : "";
-        return (isRescaled ? RESCALED_MARK : "")
-                + prefix
+        return prefix
                 + switch (metric.unit()) {
                     case "ns", "ns/op" -> NumberFormats.duration(value);
                     case "ms" -> NumberFormats.duration(value * NS_PER_MS);
@@ -145,8 +133,7 @@ public record MetricValue(
                 .with("max", forks.max())
                 .with("forks", forks.count())
                 .with("uncertain", isUncertain())
-                .with("lower_bound", isLowerBound)
-                .with("rescaled", isRescaled);
+                .with("lower_bound", isLowerBound);
     }
 
     /** Returns the minimum and max over the forks, or an empty string for fewer than two forks. */

@@ -111,8 +111,7 @@ public final class PercentileCurves {
                         valueNs,
                         count > 0 ? table.forks() : Summary.of(valueNs),
                         table.uncertainty(),
-                        table.isLowerBound(),
-                        false);
+                        table.isLowerBound());
                 points.add(new CurvePoint(
                         percent,
                         latency,

@@ -14,7 +14,7 @@ public final class RowIntervals {
      * Returns the interval of a value over the row's forks. It holds only within the run, because all forks share the state
      * of the host. A lower bound, a maximum and a sum have none.
      *
-     * @param value the value that the tables print, which may be rescaled.
+     * @param value the value that the tables print.
      */
     public static Interval withinRun(final Row row, final MetricValue value) {
         if (value.isLowerBound()) {
@@ -28,20 +28,15 @@ public final class RowIntervals {
         return switch (value.metric().aggregation()) {
             case MERGED ->
                 reader.merge(forks)
-                        .map(merged -> new Interval(merged.lowNs(), merged.highNs()).times(printed / merged.valueNs()))
+                        .map(merged -> new Interval(merged.lowNs(), merged.highNs()))
                         .orElse(Interval.NONE);
             case GEOMETRIC_MEAN ->
                 value.forks().min() > 0
                         ? Interval.ofGeometricMean(values).times(printed / RatioEstimate.geometricMean(values))
-                        : ofMedian(value, values);
+                        : Interval.ofMedian(values);
             case MEAN -> Interval.ofMean(values);
-            case MEDIAN -> ofMedian(value, values);
+            case MEDIAN -> Interval.ofMedian(values);
             case MAX, SUM -> Interval.NONE;
         };
-    }
-
-    private static Interval ofMedian(final MetricValue value, final double[] values) {
-        return Interval.ofMedian(values)
-                .times(value.isRescaled() ? value.value() / value.forks().median() : 1);
     }
 }

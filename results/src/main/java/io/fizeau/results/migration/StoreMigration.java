@@ -16,16 +16,17 @@ import java.util.stream.Stream;
 public final class StoreMigration {
     private static final String SINCE_5 = "runs variants rows findings forks percentiles brackets";
 
+    private static final String SINCE_10 =
+            SINCE_5 + " metrics parameters comparisons histograms timelines pauses iterations charts";
+
     /** The versions in between were never released. */
     private static final List<Version> VERSIONS = List.of(
             new Version(1, "runs rows forks percentiles edges", StoreMigration::from1),
             new Version(5, SINCE_5, StoreMigration::from5),
             new Version(8, SINCE_5 + " metrics", StoreMigration::from8),
             new Version(9, SINCE_5 + " metrics", StoreMigration::from9),
-            new Version(
-                    10,
-                    SINCE_5 + " metrics parameters comparisons histograms timelines pauses iterations charts",
-                    StoreMigration::from10));
+            new Version(10, SINCE_10, StoreMigration::from10),
+            new Version(11, SINCE_10, StoreMigration::from11));
 
     private static final Renames WAIT_STRATEGIES = new Renames("""
             ^spinning$ spin
@@ -34,6 +35,8 @@ public final class StoreMigration {
 
     private static final String KEY_COLUMNS =
             "month, run, row, benchmark, variant, transport, message_bytes, rate, impair";
+
+    private static final String GEOMETRIC_MEAN = "if(min(value) > 0, geomean(if(value > 0, value, NULL)), NULL)";
 
     private final List<Version> versions;
 
@@ -132,10 +135,24 @@ public final class StoreMigration {
                 """, KEY_COLUMNS, tables.get("percentiles")));
     }
 
-    /** A run without a side is its own. */
+    /**
+     * A run without a side is its own. Nothing marked a scaled time or rate: it is one of a row with fewer forks than its peers, and
+     * no aggregate of those forks. Tails were merged, and not scaled.
+     */
     private static void from9(final StoreTables tables) {
         tables.define("runs", "FROM " + tables.get("runs") + " UNION ALL BY NAME SELECT '' AS side WHERE false");
         tables.select("* REPLACE (coalesce(side, run) AS side)", "runs");
+        tables.define(
+                "metrics", String.format(Locale.ROOT, """
+                SELECT m.*,
+                    m.forks < max(m.forks) OVER (PARTITION BY m.run, m.benchmark, m.message_bytes, m.rate, m.impair, m.metric)
+                        AND regexp_matches(m.unit, '^(ns|ms$|1/s$)') AND NOT regexp_matches(m.metric, '(^|:)p9')
+                        AND list_min([abs(a - m.value) FOR a IN f.aggregates]) > 1e-9 * m.value AS rescaled,
+                    NULL::VARCHAR AS text, NULL::DOUBLE AS within_run_low, NULL::DOUBLE AS within_run_high
+                FROM %s m LEFT JOIN (
+                    SELECT run, row, metric, [%s, median(value), avg(value), max(value), sum(value)] AS aggregates
+                    FROM %s GROUP BY ALL) f USING (run, row, metric)
+                """, tables.get("metrics"), GEOMETRIC_MEAN, tables.get("forks")));
     }
 
     private static void from10(final StoreTables tables) {
@@ -154,5 +171,18 @@ public final class StoreMigration {
         final String forks = tables.get("forks");
         Stream.of("metrics", "forks")
                 .forEach(table -> tables.define(table, AeronNakLabels.sql(tables.get(table), forks)));
+    }
+
+    /** The value of a row that stopped before its baseline was scaled. It becomes the geometric mean of its forks, if they have one. */
+    private static void from11(final StoreTables tables) {
+        tables.define(
+                "metrics", String.format(Locale.ROOT, """
+                SELECT * EXCLUDE (rescaled, measured) REPLACE (
+                    if(rescaled, measured, value) AS value,
+                    if(rescaled, within_run_low * measured / value, within_run_low) AS within_run_low,
+                    if(rescaled, within_run_high * measured / value, within_run_high) AS within_run_high,
+                    if(rescaled, NULL, text) AS text)
+                FROM %s LEFT JOIN (SELECT run, row, metric, %s AS measured FROM %s GROUP BY ALL) USING (run, row, metric)
+                """, tables.get("metrics"), GEOMETRIC_MEAN, tables.get("forks")));
     }
 }

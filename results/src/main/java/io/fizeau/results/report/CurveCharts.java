@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 
 /** Builds percentile charts: a row's value at each percentile, and the range of its forks. Not thread-safe. */
 final class CurveCharts {
-    static final String DESCRIPTION = "Line: all samples of all forks, up to the maximum; band: min to max over forks.";
+    static final String DESCRIPTION =
+            "Line: the merged samples of all forks, whereas a table's p50 is the mean of the forks; band: min to max over forks.";
 
     /** A line has the percentiles that tables print, even if they only repeat its maximum. */
     private static final List<Double> TABLE_PERCENTILES = List.of(50.0, 90.0, 99.0, 99.9, 99.99);

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A parsed run: a run folder, a packed run, or a JMH JSON file of any project.
@@ -46,6 +47,21 @@ public record Run(
                 .filter(row -> !row.forks().isEmpty())
                 .toList();
         return new Run(location, files, manifest, hasManifest, remaining, problems, interventions);
+    }
+
+    /**
+     * Returns a filter for the forks of the first rounds. The default run finishes one suite before the next starts its rounds
+     * anew, so all forks of the earlier suites pass.
+     */
+    public Predicate<ForkEntry> inFirstRounds(final int count) {
+        final List<ForkEntry> forks = manifest.forks();
+        final int firstIndex = manifest.stopping().isEmpty() || RunParts.isSubmitted(files)
+                ? 0
+                : IntStream.range(1, forks.size())
+                        .filter(i -> forks.get(i).round() < forks.get(i - 1).round())
+                        .map(i -> forks.get(i).index())
+                        .reduce(0, Math::max);
+        return fork -> fork.index() < firstIndex || fork.round() < count;
     }
 
     /** Returns the name of the run folder or file. */

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -53,9 +54,10 @@ public final class RunReader {
         if (!run.manifest().lacksRounds() || RunParts.isSubmitted(run.files())) {
             return run;
         }
-        final int rounds = Math.max(1, run.manifest().rounds().finished());
+        final Predicate<ForkEntry> isFinished =
+                run.inFirstRounds(Math.max(1, run.manifest().rounds().finished()));
         final Run result = run.filter(fork -> fork.hasViolation()
-                || (fork.ok() ? fork.round() < rounds : !fork.notes().containsKey(Notes.INTERRUPTED)));
+                || (fork.ok() ? isFinished.test(fork) : !fork.notes().containsKey(Notes.INTERRUPTED)));
         if (result.rows().isEmpty()) {
             throw ResultsException.emptyRun(location, "no fork has finished");
         }

@@ -291,7 +291,6 @@ final class RunRecords {
                 isValid,
                 value.isUncertain(),
                 value.isLowerBound(),
-                value.isRescaled(),
                 finiteOrNull(interval.low()),
                 finiteOrNull(interval.high()),
                 finiteOrNull(score.score()),

@@ -36,7 +36,7 @@ public enum StoreTable {
     /** One record per row and metric, with the value that the tables print. */
     METRICS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE, min DOUBLE, max DOUBLE,"
-            + " forks BIGINT, valid BOOLEAN, uncertain BOOLEAN, lower_bound BOOLEAN, rescaled BOOLEAN, within_run_low DOUBLE,"
+            + " forks BIGINT, valid BOOLEAN, uncertain BOOLEAN, lower_bound BOOLEAN, within_run_low DOUBLE,"
             + " within_run_high DOUBLE, jmh_score DOUBLE, jmh_error DOUBLE, label VARCHAR, text VARCHAR"),
 
     /** One record per row and metric that was compared with the baseline of its run. */
@@ -75,7 +75,7 @@ public enum StoreTable {
      * The format version of a store. Increment it whenever a column or a stored name, such as that of a metric, changes, and add a step
      * to {@code StoreMigration}. A store would otherwise mix both formats.
      */
-    public static final String SCHEMA = "fizeau.store/11";
+    public static final String SCHEMA = "fizeau.store/12";
 
     private final String definition;
 

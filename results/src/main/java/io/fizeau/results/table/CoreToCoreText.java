@@ -81,6 +81,35 @@ final class CoreToCoreText {
         return groups.stream().flatMap(members -> change(members).stream()).toList();
     }
 
+    /** Returns one line for each pair of CPUs whose changing latency affects a row. */
+    List<String> briefChanges() {
+        final List<String> lines = new ArrayList<>();
+        for (final List<ScenarioMember> members : groups) {
+            final double[] latenciesNs = sortedLatenciesNs(members);
+            stateBoundaryNs(latenciesNs).ifPresent(boundaryNs -> {
+                final String states =
+                        "core-to-core latencies, " + NumberFormats.duration(median(latenciesNs, ns -> ns <= boundaryNs))
+                                + " and " + NumberFormats.duration(median(latenciesNs, ns -> ns > boundaryNs));
+                final long count = members.stream()
+                        .filter(member -> valuesByState(member, boundaryNs).isPresent())
+                        .count();
+                if (hasRowInOneState(members, boundaryNs)) {
+                    lines.add("Some rows met only one of two " + states + ": add rounds.");
+                } else if (count > 0) {
+                    lines.add("The host had two " + states + ". That changes " + NumberFormats.pluralize(count, "row")
+                            + '.');
+                }
+            });
+        }
+        return lines;
+    }
+
+    private static boolean hasRowInOneState(final List<ScenarioMember> members, final double boundaryNs) {
+        return members.stream()
+                .anyMatch(member -> Double.isNaN(
+                        medianValue(member, ns -> ns <= boundaryNs) + medianValue(member, ns -> ns > boundaryNs)));
+    }
+
     private Optional<String> change(final List<ScenarioMember> members) {
         final double[] latenciesNs = sortedLatenciesNs(members);
         final OptionalDouble boundary = stateBoundaryNs(latenciesNs);
@@ -98,9 +127,7 @@ final class CoreToCoreText {
                                     any -> new ArrayList<>())
                             .add(text));
         }
-        final boolean hasRowInOneState = members.stream()
-                .anyMatch(member -> Double.isNaN(
-                        medianValue(member, ns -> ns <= boundaryNs) + medianValue(member, ns -> ns > boundaryNs)));
+        final boolean hasRowInOneState = hasRowInOneState(members, boundaryNs);
         return Optional.of("The core-to-core latency (round trip) was " + states(latenciesNs, boundaryNs)
                 + ", as when a hypervisor moves vCPUs. "
                 + (hasRowInOneState ? "Some rows met only one state, which can decide a ratio: add rounds. " : "")

@@ -11,6 +11,7 @@ import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.profile.RunProfiles;
 import io.fizeau.results.run.Intervention;
 import io.fizeau.results.run.InterventionOutcome;
 import io.fizeau.results.run.Row;
@@ -125,7 +126,11 @@ final class DiagnosisText {
             if (hasNextStep
                     && interventions.stream()
                             .noneMatch(intervention -> intervention.outcome() == InterventionOutcome.GAIN)) {
-                lines.add(new LabeledText("  next", diagnosis.nextStep(row)));
+                lines.add(new LabeledText(
+                        "  next",
+                        diagnosis.nextStep(
+                                row,
+                                !new RunProfiles(evaluation.run()).profilers().isEmpty())));
             }
         });
         return lines;

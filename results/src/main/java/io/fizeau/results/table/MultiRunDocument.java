@@ -324,10 +324,7 @@ final class MultiRunDocument {
         final String text = Document.joinNonEmpty(
                 "; ",
                 hasUnclearRatio ? SideBySideTables.UNCLEAR_MARK + " marks a ratio without a clear verdict" : "",
-                cells(tables).anyMatch(cell -> cell.value().isUncertain()) ? "~ marks an uncertain value" : "",
-                cells(tables).anyMatch(cell -> cell.value().isRescaled())
-                        ? "* marks a row that stopped early, scaled by its baseline"
-                        : "");
+                cells(tables).anyMatch(cell -> cell.value().isUncertain()) ? "~ marks an uncertain value" : "");
         return text.isEmpty() ? "" : text + '.';
     }
 

@@ -227,7 +227,7 @@ public final class MultiRunTable implements CommandOutput {
                 position.section().metric(),
                 values.stream().mapToDouble(MetricValue::value).toArray());
         final boolean isLowerBound = values.stream().anyMatch(MetricValue::isLowerBound);
-        return new MetricValue(mean.metric(), mean.value(), mean.forks(), mean.uncertainty(), isLowerBound, false);
+        return new MetricValue(mean.metric(), mean.value(), mean.forks(), mean.uncertainty(), isLowerBound);
     }
 
     private static Fields record(final Position position, final MetricComparison comparison) {

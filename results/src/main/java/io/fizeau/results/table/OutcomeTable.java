@@ -22,6 +22,7 @@ import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.validity.FindingKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -58,7 +59,8 @@ final class OutcomeTable {
     }
 
     DocumentTable table(final int width) {
-        if (WaitColumn.isNeeded(members)) {
+        final boolean hasWaits = WaitColumn.isNeeded(members);
+        if (hasWaits) {
             addColumn(WaitColumn.HEADING, WaitColumn::text);
         }
         for (final SuiteColumn column : SuiteTable.columns(evaluation, scenarios, false)) {
@@ -94,7 +96,17 @@ final class OutcomeTable {
         if (grid(title(), false).width() <= width) {
             return new DocumentTable("", grid(title(), false), wideRanges());
         }
-        return new DocumentTable(title(), grid("", grid("", false).width() > width), wideRanges());
+        final boolean isNarrow = grid("", false).width() > width;
+        final DocumentTable table = new DocumentTable(title(), grid("", isNarrow), wideRanges());
+        if (isNarrow && hasWaits) {
+            // The column of the wait strategies is not worth two more lines. The full table has it.
+            columns.remove(0);
+            cellFormatters.remove(0);
+            if (grid(title(), false).width() <= width) {
+                return new DocumentTable("", grid(title(), false), wideRanges());
+            }
+        }
+        return table;
     }
 
     /** Names the rows whose forks differ so much that one value does not describe them. */
@@ -222,6 +234,14 @@ final class OutcomeTable {
         final List<String> parts = new ArrayList<>();
         sharedQualifiers.forEach((name, value) -> parts.add(name + '=' + value));
         parts.add(batching());
+        if (!WaitColumn.isNeeded(members)) {
+            members.stream()
+                    .filter(member -> evaluation.validity(member).has(FindingKind.WAIT_CHANGED))
+                    .map(WaitColumn::text)
+                    .filter(text -> !text.isEmpty())
+                    .findFirst()
+                    .ifPresent(text -> parts.add("wait=" + text));
+        }
         parts.removeIf(String::isEmpty);
         return parts;
     }

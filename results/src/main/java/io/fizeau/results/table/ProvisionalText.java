@@ -8,6 +8,7 @@ import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -15,7 +16,9 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.SuiteColumn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 
 /** The results of a run in progress, in the words of its final tables. Control characters are escaped. Stateless. */
 public final class ProvisionalText {
@@ -32,6 +35,20 @@ public final class ProvisionalText {
             lines.addAll(table.grid().narrowedTo(width).toText());
         }
         return lines;
+    }
+
+    /** Returns the lines of the table of the suite that ran last. */
+    public static List<String> lastTable(final Run run) {
+        final List<ForkEntry> forks = run.manifest().forks();
+        final Set<RowKey> keys = RunDocument.scenariosBySuite(RunEvaluation.of(run)).stream()
+                .map(suite -> suite.stream()
+                        .flatMap(scenario -> scenario.members().stream())
+                        .map(ScenarioMember::key)
+                        .collect(Collectors.toSet()))
+                .filter(suite -> suite.contains(forks.get(forks.size() - 1).key()))
+                .findFirst()
+                .orElse(Set.of());
+        return tables(run.filter(fork -> keys.contains(fork.key())), Document.NARROW_WIDTH);
     }
 
     private static List<DocumentTable> mainTables(final RunEvaluation evaluation, final int width) {

@@ -324,7 +324,7 @@ final class RowAligner {
         return new Cell(
                 run,
                 Optional.empty(),
-                new MetricValue(MAX_RATE, rate, Summary.of(rate), Uncertainty.NONE, !curve.isLimitFound(), false),
+                new MetricValue(MAX_RATE, rate, Summary.of(rate), Uncertainty.NONE, !curve.isLimitFound()),
                 curve.setupValidity(),
                 Optional.empty(),
                 "",

@@ -50,9 +50,6 @@ final class RunDocument {
     static final String UNCERTAINTY_LEGEND =
             "host stalls can explain it, fewer than ten samples or episodes lie beyond the percentile (raise --duration), schedule lag is high, or it is beyond p99 and time-sliced.";
 
-    private static final String RESCALED_LEGEND =
-            "* marks a row that needed fewer rounds; its value is scaled to the host's speed in all rounds.";
-
     /** The fraction of time from which host stalls get a note. They are a few percent on most virtual machines. */
     private static final double NOTABLE_STALLED_FRACTION = 0.10;
 
@@ -88,7 +85,7 @@ final class RunDocument {
         final List<LabeledText> notes = new ArrayList<>(totals());
         notes.addAll(DiagnosisText.abridgedLines(evaluation));
         rowNotes().forEach(notes::add);
-        LabeledText.of("note", new CoreToCoreText(evaluation).changes()).forEach(notes::add);
+        LabeledText.of("note", new CoreToCoreText(evaluation).briefChanges()).forEach(notes::add);
         LabeledText.of("note", missingVerdicts()).forEach(notes::add);
         if (header.stalledFraction() >= NOTABLE_STALLED_FRACTION
                 && leadComparisons().noneMatch(comparison -> comparison.verdict() == Verdict.HOST_STALLS)
@@ -102,9 +99,7 @@ final class RunDocument {
             notes.add(new LabeledText(
                     "note", Document.joinNonEmpty(": ", "~ marks an uncertain value", uncertainties()) + '.'));
         }
-        if (hasRescaledValue()) {
-            notes.add(new LabeledText("note", RESCALED_LEGEND));
-        }
+
         if (JvmSummary.variantsDiffer(run)) {
             notes.addAll(JvmSummary.of(run));
         }
@@ -138,6 +133,7 @@ final class RunDocument {
                 .forEach(footerLines::add);
         footerLines.addAll(TransportSettings.drivers(evaluation));
         LabeledText.of("note", new CoreToCoreText(evaluation).changes()).forEach(footerLines::add);
+        DerivedSettings.lines(run).forEach(footerLines::add);
         footerLines.addAll(sharedNotes(profileTables));
         LabeledText.of("legend", legend(tables)).forEach(footerLines::add);
         footerLines.add(new LabeledText("run", run.location().toString()));
@@ -178,7 +174,7 @@ final class RunDocument {
         LabeledText.of("note", List.of(new RunHeader(run).sharedKernel())).forEach(lines::add);
         LabeledText.of("note", VariantSummary.warnings(run.manifest())).forEach(lines::add);
         LabeledText.of("note", DerivedSettings.identicalRows(evaluation)).forEach(lines::add);
-        DerivedSettings.lines(run).forEach(lines::add);
+
         LabeledText.of("replay", replayCoverage()).forEach(lines::add);
         lines.addAll(LabeledText.byReason(
                 "skipped", skippedTransports.stream().map(skipped -> Map.entry(skipped.spec(), skipped.reason()))));
@@ -218,11 +214,6 @@ final class RunDocument {
                 .distinct()
                 .map(Uncertainty::explanation)
                 .collect(Collectors.joining(", or "));
-    }
-
-    private boolean hasRescaledValue() {
-        return evaluation.comparisons().stream()
-                .anyMatch(comparison -> comparison.value().isRescaled());
     }
 
     private static boolean hasUncertainValue(final List<DocumentTable> tables) {
@@ -383,8 +374,7 @@ final class RunDocument {
                 headings.contains(CpuColumn.SHARE_HEADING)
                         ? "CPU: client/server, as a share of one CPU, because a thread mostly spins idle."
                         : "",
-                hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : "",
-                hasRescaledValue() ? RESCALED_LEGEND : ""));
+                hasUncertainValue(tables) ? "~: uncertain, because " + UNCERTAINTY_LEGEND : ""));
         evaluation.scenarios().forEach(scenario -> legend.add(scenario.suite().legend()));
         if (!run.sendsRequests()
                 && evaluation.scenarios().stream()

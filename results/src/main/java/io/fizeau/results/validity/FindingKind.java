@@ -96,6 +96,9 @@ public record FindingKind(String name, FindingCategory category) {
     /** The load generator's own schedule lag is most of the p99 of the response time. */
     public static final FindingKind GENERATOR_LAG = new FindingKind("GENERATOR_LAG", FindingCategory.NOISE);
 
+    /** Polling threads waited differently than on a host with enough CPUs. */
+    public static final FindingKind WAIT_CHANGED = new FindingKind(ForkFinding.WAIT_CHANGED, FindingCategory.WORKLOAD);
+
     /** Returns the kind of a finding that forks reported. */
     static FindingKind of(final ForkFinding reported) {
         if (reported.reportsFailedRequests()) {

@@ -18,13 +18,15 @@ import java.util.stream.Stream;
 public record RowNote<T>(Finding finding, List<T> rows, boolean hasOtherValues) {
     /**
      * Returns the notes of some rows, the most important first: the first reason of each invalid row, and then the warnings by their
-     * category. Rows with the same reason share a note, and so do those whose warnings differ only in numbers.
+     * category. Rows with the same reason share a note, and so do those whose warnings differ only in numbers. A changed wait
+     * strategy is no note, because it occurs in every run on its host, and the table names the strategy.
      */
     public static <T> List<RowNote<T>> rank(final List<T> rows, final Function<T, Validity> validities) {
         final Map<List<Object>, List<Map.Entry<T, Finding>>> groups = new LinkedHashMap<>();
         for (final T row : rows) {
             final Validity validity = validities.apply(row);
-            final Stream<Finding> warnings = validity.findings().stream().filter(finding -> !finding.invalidates());
+            final Stream<Finding> warnings = validity.findings().stream()
+                    .filter(finding -> !finding.invalidates() && !finding.kind().equals(FindingKind.WAIT_CHANGED));
             Stream.concat(validity.firstReason().stream(), warnings)
                     .forEach(finding -> groups.computeIfAbsent(key(finding), any -> new ArrayList<>())
                             .add(Map.entry(row, finding)));

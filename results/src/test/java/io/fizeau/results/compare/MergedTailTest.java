@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.BeforeEach;
+import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,12 +115,13 @@ class MergedTailTest {
     }
 
     @Test
-    void shouldNeitherRescaleNorTestTheTailOfARowThatLeftEarly() throws IOException {
+    void shouldShowWhatARowThatLeftEarlyHasMeasured() throws IOException {
         builder.manifest().putPOJO("stopping", new StoppingStatus(0, 600, StoppingState.RESOLVED));
         add("tcp-nio", 0, 0, 0, 0, 3, 3);
         Histogram candidate = add("uds", 3, 3, 3, 3);
 
-        assertThat(comparison("uds", Metrics.P50).value().isRescaled()).isTrue();
+        MetricValue p50 = comparison("uds", Metrics.P50).value();
+        assertThat(p50.value()).isCloseTo(p50.forks().median(), Percentage.withPercentage(1e-6));
         assertThat(comparison("uds", Metrics.P99).verdict()).isEqualTo(Verdict.UNEQUAL_ROUNDS);
         assertThat(comparison("uds", Metrics.P99).value().value())
                 .isEqualTo((double) candidate.getValueAtPercentile(99));

@@ -54,15 +54,10 @@ class RunReportTest {
     void shouldMarkAnUncertainPercentileInsteadOfOmittingIt() {
         final Summary forks = Summary.of(5);
 
-        assertThat(ChartPoint.of(
-                        1, new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, false, false), true, ""))
+        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, false), true, ""))
                 .returns(5.0, ChartPoint::y)
                 .returns(PointKind.UNCERTAIN, ChartPoint::kind);
-        assertThat(ChartPoint.of(
-                                1,
-                                new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, true, false),
-                                true,
-                                "")
+        assertThat(ChartPoint.of(1, new MetricValue(Metrics.P99, 5, forks, Uncertainty.FEW_EPISODES, true), true, "")
                         .kind())
                 .isEqualTo(PointKind.VALID);
     }

@@ -12,7 +12,7 @@ import java.util.List;
  * Immutable.
  *
  * @param home the root of the working tree, or the directory of a release.
- * @param workDirectory the parent of run folders and caches: the working tree, or the current directory for a release.
+ * @param workDirectory the parent of run folders and caches: the current directory, or the working tree that contains it.
  * @param terminal the destination of user-facing output.
  * @param commandLine the arguments of this process.
  */

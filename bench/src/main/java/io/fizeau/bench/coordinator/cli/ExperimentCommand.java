@@ -14,6 +14,7 @@ import io.fizeau.bench.coordinator.runfolder.PartFolder;
 import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.cli.BundledFiles;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +49,7 @@ final class ExperimentCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description =
-                    "the parent directory of the run folder; default: results/runs in a clone of Fizeau, or else in the current directory")
+            description = "the parent directory of the run folder; default: results/runs in the current directory")
     private @Nullable Path outputDirectory;
 
     @Option(
@@ -206,7 +206,7 @@ final class ExperimentCommand implements Callable<Integer> {
             throw TransportException.badRequest("unexpected argument '" + names.get(1)
                     + "': give one experiment file, separate values with commas, and put JMH's options after '--'");
         }
-        return names.stream().findFirst().map(name -> YamlFile.of(Path.of(name)));
+        return names.stream().findFirst().map(name -> YamlFile.of(BundledFiles.locate(Path.of(name))));
     }
 
     private Optional<PartFolder> part(final Experiment experiment) {

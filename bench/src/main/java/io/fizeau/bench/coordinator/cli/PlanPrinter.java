@@ -75,9 +75,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Prints the plan of every kind of experiment, and selects the display of its progress. */
+/** Prints the plan of every kind of experiment, in full only for a dry run, and selects the display of its progress. */
 final class PlanPrinter implements RunListener {
     private final RunContext context;
     private Redaction redaction = Redaction.NONE; // that of the plan; written by the thread of the run
@@ -106,7 +107,7 @@ final class PlanPrinter implements RunListener {
     public ProgressListener onStart(final Plan plan, final List<PreparedVariant> variants, final EtaEstimator eta) {
         printSummary(plan, variants, eta);
         if (plan.rows() instanceof SuitePlan) {
-            println(Diagnostics.loadSummary());
+            Diagnostics.loadWarning().ifPresent(this::println);
         }
         final Terminal terminal = context.settings().terminal();
         return plan.isSweep() ? new SweepProgress(terminal.onStandardError()) : ProgressListeners.create(terminal, eta);
@@ -128,10 +129,11 @@ final class PlanPrinter implements RunListener {
         printPath(plan);
         plan.rows()
                 .link()
+                .filter(link -> context.isDryRun())
                 .ifPresent(link -> println("Link emulator: " + link.name()
                         + (plan.experiment().get(PCAP) ? ", with packet capture" : "")));
         printVariants(plan, variants);
-        if (plan.rows() instanceof SuitePlan rows) {
+        if (context.isDryRun() && plan.rows() instanceof SuitePlan rows) {
             ThreadText.lines(rows).forEach(this::println);
         }
         printOmissions(plan);
@@ -204,6 +206,26 @@ final class PlanPrinter implements RunListener {
         println(size + ", " + NumberFormats.pluralize(schedule.rounds(), "round") + fewerRounds(schedule)
                 + ", " + NumberFormats.pluralize(plan.rows().forkCount(), unit(plan.rows()))
                 + ", about " + eta.text() + " in total; seed " + schedule.seed());
+        if (context.isDryRun()) {
+            printMethod(plan);
+            plan.policy().timeLimit().ifPresent(limit -> printStopping(plan, limit));
+        }
+        if (experiment.has(TIME_LIMIT)) {
+            printShortLimit(plan, experiment.get(TIME_LIMIT));
+        }
+        printOptions(experiment, schedule);
+        if (experiment.has(SLURM) && !experiment.isReplicated()) {
+            final int parts = experiment.get(SLURM);
+            println("Slurm: " + NumberFormats.pluralize(parts, "node") + ", about "
+                    + NumberFormats.estimate(schedule.estimatedDuration().dividedBy(parts)) + " each");
+        }
+        if (plan.rows() instanceof SuitePlan rows) {
+            WorkloadText.coverageNotes(rows).forEach(this::println);
+        }
+    }
+
+    private void printMethod(final Plan plan) {
+        final Experiment experiment = plan.experiment();
         if (plan.rows() instanceof SuitePlan rows && rows.sendsRequests()) {
             println("Method: warm clients; "
                     + (rows.slices().slicedRows().isEmpty() ? "blocks of " : "time slices that add up to ")
@@ -225,16 +247,6 @@ final class PlanPrinter implements RunListener {
                                     : " (this system cannot stop processes)"));
         } else if (plan.rows() instanceof SuitePlan rows) {
             println("Method: " + rows.slices().description());
-        }
-        plan.policy().timeLimit().ifPresent(limit -> printStopping(plan, limit));
-        printOptions(experiment, schedule);
-        if (experiment.has(SLURM) && !experiment.isReplicated()) {
-            final int parts = experiment.get(SLURM);
-            println("Slurm: " + NumberFormats.pluralize(parts, "node") + ", about "
-                    + NumberFormats.estimate(schedule.estimatedDuration().dividedBy(parts)) + " each");
-        }
-        if (plan.rows() instanceof SuitePlan rows) {
-            WorkloadText.coverageNotes(rows).forEach(this::println);
         }
     }
 
@@ -270,7 +282,27 @@ final class PlanPrinter implements RunListener {
             bound = "if the first " + schedule.rounds() + " take less than " + limit.toSeconds() + " s";
         }
         println("Then: more rounds until " + goal + ", " + bound);
-        if (experiment.has(TIME_LIMIT) && limit.compareTo(neededTime.dividedBy(2)) < 0) {
+    }
+
+    private void printShortLimit(final Plan plan, final Duration limit) {
+        final Schedule schedule = plan.schedule();
+        final Duration neededTime = schedule.estimatedDuration().multipliedBy(SequentialStop.LIMIT_FACTOR);
+        if (limit.compareTo(schedule.estimatedDuration()) < 0) {
+            final Function<PlannedRow, String> suite = row -> plan.rows() instanceof JarPlan
+                    ? ""
+                    : Suites.forPlanning(row.benchmark()).label();
+            println("Note: --time-limit cannot be met, because a verdict needs " + schedule.rounds() + " rounds: "
+                    + schedule.rows().stream()
+                            .map(suite)
+                            .distinct()
+                            .map(name -> Document.joinNonEmpty(
+                                    " ",
+                                    name,
+                                    NumberFormats.estimate(schedule.estimatedDuration(row ->
+                                            suite.apply(row).equals(name) ? schedule.forkTime(row) : Duration.ZERO))))
+                            .collect(Collectors.joining(", "))
+                    + '.');
+        } else if (plan.isOneQuestion() && limit.compareTo(neededTime.dividedBy(2)) < 0) {
             println("Note: --time-limit is too short for noisy comparisons, which need up to "
                     + NumberFormats.estimate(neededTime) + '.');
         }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -46,13 +47,13 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     private static final double IDLE_THRESHOLD = 0.05;
 
     /**
-     * Returns a one-line summary of the current CPU contention. Spins up to two threads, as client and server will, for
+     * Returns a line about the current CPU contention, if there is any. Spins up to two threads, as client and server will, for
      * a quarter of a second.
      */
-    public static String loadSummary() {
+    public static Optional<String> loadWarning() {
         if (!(ManagementFactory.getOperatingSystemMXBean()
                 instanceof com.sun.management.OperatingSystemMXBean osBean)) {
-            return loadSummary(Double.NaN);
+            return Optional.empty();
         }
         final int threadCount = Math.min(2, Runtime.getRuntime().availableProcessors());
         final long startNs = System.nanoTime();
@@ -66,18 +67,14 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
                 .forEach(CompletableFuture::join);
         final long processCpuNs = osBean.getProcessCpuTime() - startCpuNs;
         final double cpus = Math.min(threadCount, Cgroups.ofThisProcess().quotaCpus());
-        return loadSummary(1 - processCpuNs / (cpus * (System.nanoTime() - startNs)));
+        return loadWarning(1 - processCpuNs / (cpus * (System.nanoTime() - startNs)));
     }
 
-    static String loadSummary(final double unavailableCpuFraction) {
-        if (Double.isNaN(unavailableCpuFraction)) {
-            return "Machine: load unknown.";
-        }
-        if (unavailableCpuFraction < IDLE_THRESHOLD) {
-            return "Machine: idle.";
-        }
-        return "Machine: other processes take " + NumberFormats.percent(unavailableCpuFraction)
-                + " of the CPU time that client and server need. Latencies and throughput include the resulting stalls.";
+    static Optional<String> loadWarning(final double unavailableCpuFraction) {
+        return unavailableCpuFraction >= IDLE_THRESHOLD
+                ? Optional.of("Machine: other processes take " + NumberFormats.percent(unavailableCpuFraction)
+                        + " of the CPU time that client and server need.")
+                : Optional.empty();
     }
 
     /** Returns the diagnostics for this host. */

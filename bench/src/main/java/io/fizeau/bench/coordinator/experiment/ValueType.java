@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.experiment;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.cli.BundledFiles;
 import io.fizeau.transports.link.impair.CapacityTraces;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,7 +124,7 @@ record ValueType<T>(
                         ValueArity.COMMA_SEPARATED,
                         List.<String>of(),
                         (name, texts) -> texts.stream()
-                                .map(text -> CapacityTraces.load(text, UnaryOperator.identity()))
+                                .map(text -> CapacityTraces.load(text, BundledFiles::locate))
                                 .toList(),
                         LIST.formatter)
                 .withResolver(CapacityTraces::load);

@@ -28,19 +28,22 @@ record ForkEstimates(
     /** The time of a fork outside its iterations: two JVM starts and the verification passes. */
     private static final Duration FORK_OVERHEAD = Duration.ofMillis(2_200);
 
+    /** The same for a time-sliced fork, whose start overlaps with that of another. */
+    private static final Duration SLICED_OVERHEAD = Duration.ofMillis(1_500);
+
     /** The adaptive warm-up of a time-sliced fork, with the switches between slices. A fixed one waits about as long for the compilers. */
-    private static final Duration SLICED_WARM_UP = Duration.ofSeconds(3);
+    private static final Duration SLICED_WARM_UP = Duration.ofSeconds(2);
 
     /** What a plug-in adds to the adaptive warm-up. {@code tcp-nio} settles within 2 s, Netty within 7 s, and gRPC after 8 s or never. */
-    private static final Duration PLUGIN_WARM_UP = Duration.ofSeconds(6);
+    private static final Duration PLUGIN_WARM_UP = Duration.ofSeconds(7);
 
     /** What each byte of a message adds to it: the compilers wait for thousands of messages, which loopback copies at some GB/s. */
-    private static final long WARM_UP_NS_PER_BYTE = 6_000;
+    private static final long WARM_UP_NS_PER_BYTE = 8_000;
 
     /** The round trips of a fork outside its iterations: the handshake, the verification passes and the control messages. */
     private static final int SETUP_ROUND_TRIPS = 20;
 
-    /** What an unsliced fork adds: it waits for the JIT compilers, or sets up its link and reads the counters. */
+    /** What an unsliced fork adds: half to set up its link and read the counters, and half to wait for the JIT compilers. */
     private static final Duration UNSLICED_OVERHEAD = Duration.ofSeconds(2);
 
     /** Returns the duration for each row. Rows that share a fork share its overhead. */
@@ -64,7 +67,7 @@ record ForkEstimates(
                 : timing.measuredTime()
                         .plus(slicing.warmUpTime().multipliedBy(slicing.warmUpSlices()))
                         .plus(SLICED_WARM_UP)
-                        .plus(FORK_OVERHEAD);
+                        .plus(SLICED_OVERHEAD);
         return time.plus(slowWarmUp(row, timing));
     }
 
@@ -86,7 +89,7 @@ record ForkEstimates(
                 && Collections.disjoint(row.params().keySet(), List.of(Params.RATE, Params.IMPAIR))) {
             return Duration.ZERO; // the estimate of the adaptive warm-up covers a closed loop on loopback
         }
-        return rowPath.roundTrip().multipliedBy(SETUP_ROUND_TRIPS).plus(UNSLICED_OVERHEAD);
+        return rowPath.roundTrip().multipliedBy(SETUP_ROUND_TRIPS).plus(UNSLICED_OVERHEAD.dividedBy(timing.warmUpLimit().isZero() ? 2 : 1));
     }
 
     /** An iteration cannot end before its first message is sent. */

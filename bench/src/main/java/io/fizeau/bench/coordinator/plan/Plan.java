@@ -13,6 +13,7 @@ import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.compare.SequentialStoppingRule;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RunChecks;
@@ -99,8 +100,7 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
 
     /** Returns whether the time limit grows with the work. That of a preset's own table does not, because it promises a quick result. */
     public boolean hasGrowingTimeLimit() {
-        return !experiment.has(TIME_LIMIT)
-                && (!experiment.declaredVariants().isEmpty() || checks.failOnRegression() || experiment.has(PRECISION));
+        return !experiment.has(TIME_LIMIT) && isOneQuestion();
     }
 
     /** Returns the time up to which the run adds rounds, given that of its first rounds; zero if the rounds are fixed. */
@@ -110,10 +110,22 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
                 .orElse(Duration.ZERO);
     }
 
-    /** Creates the stopping state for one execution; empty if the rounds are fixed. */
+    /**
+     * Creates the stopping state for one execution; empty if the rounds are fixed. The suites of a preset's own table are separate
+     * answers, so each finishes before the next starts.
+     */
     public Optional<SequentialStop> newSequentialStop() {
+        final boolean isBySuite = experiment.jar().isEmpty() && !isOneQuestion();
         return policy.timeLimit()
                 .map(limit -> new SequentialStop(
-                        new SequentialStoppingRule(experiment.get(PRECISION), checks), limit, hasGrowingTimeLimit()));
+                        new SequentialStoppingRule(experiment.get(PRECISION), checks),
+                        limit,
+                        hasGrowingTimeLimit(),
+                        row -> isBySuite ? Suites.forPlanning(row.benchmark()).label() : ""));
+    }
+
+    /** Returns whether the run looks for a change or a precision, and is not just a set of tables. */
+    public boolean isOneQuestion() {
+        return !experiment.declaredVariants().isEmpty() || checks.failOnRegression() || experiment.has(PRECISION);
     }
 }

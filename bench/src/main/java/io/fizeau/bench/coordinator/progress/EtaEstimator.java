@@ -155,6 +155,11 @@ public final class EtaEstimator {
         }
     }
 
+    void onSuiteEnd() {
+        finishedRounds = 0;
+        rounds = schedule.rounds();
+    }
+
     /** The scheduled rounds always run, and later ones only within the time limit. */
     private Duration plannedRoundsTime() {
         final Duration time = timeOf(remainingForks).plus(timeOf(remainingControls));

@@ -113,6 +113,11 @@ final class LiveProgress implements ProgressListener {
     }
 
     @Override
+    public void onSuiteEnd(final Supplier<Optional<Run>> results) {
+        eta.onSuiteEnd();
+    }
+
+    @Override
     public void close() {
         screen = screenSize.get();
         out.print(erasure());

@@ -105,4 +105,13 @@ public final class PlainProgress implements ProgressListener {
     public void onRoundEnd(final int rounds, final Map<PlannedRow, Integer> remainingForks) {
         eta.onRoundEnd(rounds, remainingForks);
     }
+
+    @Override
+    public void onSuiteEnd(final Supplier<Optional<Run>> results) {
+        eta.onSuiteEnd();
+        results.get().ifPresent(run -> {
+            ProvisionalText.lastTable(run).forEach(this::onMessage);
+            onMessage("");
+        });
+    }
 }

@@ -120,7 +120,7 @@ public final class Pipeline {
                             () -> listener.onStart(plan, variants, eta),
                             shutdown);
                     if (measured.isEmpty()) {
-                        return ExitStatus.INTERRUPTED;
+                        return shutdown.isRequested() ? ExitStatus.INTERRUPTED : ExitStatus.INVALID;
                     }
                     final RunFolder folder = measured.get().folder();
                     RunOutcome outcome = measured.get().outcome();
@@ -172,7 +172,7 @@ public final class Pipeline {
         return new EtaEstimator(plan.schedule(), plan::timeLimit, extra, System::nanoTime);
     }
 
-    /** Measures a prepared plan into a new folder; empty if it is interrupted before its first fork. */
+    /** Measures a prepared plan into a new folder; empty if it is interrupted before its first fork, or fails the conformance tests. */
     @SuppressWarnings("try") // the filter acts by being open
     private Optional<MeasuredRun> measure(
             final Plan plan,
@@ -185,6 +185,12 @@ public final class Pipeline {
                 RepeatedLineFilter ignored = new RepeatedLineFilter(printedLines)) {
             final RunMetadata metadata = testbed.collectMetadata(progress, shutdown);
             if (shutdown.isRequested()) {
+                return Optional.empty();
+            }
+            // An intervention that fails them is one invalid result among others.
+            if (metadata.hasTckFailure() && parent.equals(context.outputDirectory())) {
+                progress.onMessage(
+                        "Nothing is measured, because the conformance tests failed. 'fizeau check' has the details.");
                 return Optional.empty();
             }
             final RunFolder folder = createFolder(plan, source, parent, metadata.startedAt());

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The content of a run's manifest other than its forks.
@@ -39,4 +40,10 @@ public record RunMetadata(
         List<String> hostManifests,
         Optional<ManifestPath> networkPath,
         List<Variant> variants,
-        RunChecks checks) {}
+        RunChecks checks) {
+    /** Returns whether a transport of any variant has failed the conformance tests. */
+    public boolean hasTckFailure() {
+        return Stream.concat(transports.stream(), variants.stream().flatMap(variant -> variant.transports().stream()))
+                .anyMatch(transport -> transport.tck().verdict().equals("FAILED"));
+    }
+}

@@ -57,7 +57,8 @@ public final class RunRecorder implements RunWriter {
     private final Map<String, Map<String, String>> serverJvmByVariant = new HashMap<>();
 
     private int plannedRounds;
-    private int finishedRounds;
+    private int finishedRounds; // of the current suite, if each has its own
+    private int maxFinishedRounds;
     private @Nullable StoppingStatus stoppingStatus;
     private String writeError = ""; // Set by tryWrite.
     private @Nullable SweepEntry sweep; // Set by the run's thread.
@@ -137,6 +138,7 @@ public final class RunRecorder implements RunWriter {
     @Override
     public void add(final PlannedRow row, final int round, final int orderInRound, final ForkOutcome outcome) {
         final int index = forks.size();
+        finishedRounds = Math.min(finishedRounds, round); // a suite may start its rounds anew
         final RunResult result = outcome.result();
         final Map<Note, String> notes = new LinkedHashMap<>(outcome.notes());
         if (result != null) {
@@ -216,12 +218,13 @@ public final class RunRecorder implements RunWriter {
     @Override
     public void onStoppingStatus(final StoppingStatus state, final int rounds) {
         stoppingStatus = state;
-        plannedRounds = rounds;
+        plannedRounds = Math.max(rounds, maxFinishedRounds);
     }
 
     @Override
     public void onRoundEnd() {
         finishedRounds++;
+        maxFinishedRounds = Math.max(maxFinishedRounds, finishedRounds);
         tryWrite(this::writeInterimManifest);
     }
 
@@ -275,7 +278,7 @@ public final class RunRecorder implements RunWriter {
                 clientJvm(firstVariant),
                 serverJvm(firstVariant),
                 metadata.impairment(),
-                new RoundCounts(plannedRounds, finishedRounds, schedule.seed()),
+                new RoundCounts(plannedRounds, isComplete ? maxFinishedRounds : finishedRounds, schedule.seed()),
                 metadata.transports(),
                 List.copyOf(skipped),
                 RemoteManifest.entries(metadata.hostManifests()),

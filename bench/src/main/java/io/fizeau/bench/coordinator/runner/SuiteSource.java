@@ -65,12 +65,14 @@ public final class SuiteSource implements BenchmarkSource {
 
     private final RunContext context;
     private final List<String> selectedTransports;
+    private final boolean isAgainst;
     private final VariantSet variants;
     private final Map<String, Deployment> deployments = new LinkedHashMap<>();
 
     /** Locates the variants of an experiment, and installs their shared plug-ins in this process. */
     public SuiteSource(final Experiment requested, final HostCapabilities host, final RunContext context) {
         this.context = context;
+        this.isAgainst = !requested.isDefault(ExperimentKeys.AGAINST);
         final Experiment experiment = ServerSpecs.expand(requested);
         this.selectedTransports = selectedTransports(PerLinkResolver.resolveAll(experiment, host));
         this.variants = new VariantSet(experiment, selectedTransports, context);
@@ -94,7 +96,7 @@ public final class SuiteSource implements BenchmarkSource {
 
     /**
      * The transports and suites of the plug-ins replace those of the preset. A run that selects only a user's plug-in and
-     * transports is the default run of those transports, against TCP.
+     * transports is the default run of those transports, against TCP or the baseline of {@code --against}.
      */
     @Override
     public Experiment experiment() {
@@ -113,11 +115,16 @@ public final class SuiteSource implements BenchmarkSource {
         final boolean isDefaultRun = experiment.isDefault(PRESET)
                 && !experiment.get(FLAMEGRAPH) // loss recovery cannot be profiled
                 && !variants.userPluginNames(first).isEmpty()
-                && !experiment.without(PLUGIN).without(TRANSPORTS).selectsAnything();
+                && !(isAgainst ? experiment.withVariants(List.of()) : experiment)
+                        .without(PLUGIN)
+                        .without(TRANSPORTS)
+                        .selectsAnything();
         return isDefaultRun
                 ? experiment
                         .with(PRESET, Optional.of(Presets.read(Presets.OVERVIEW)))
-                        .with(TRANSPORTS, withBaseline(experiment.get(TRANSPORTS)))
+                        .with(
+                                TRANSPORTS,
+                                isAgainst ? experiment.get(TRANSPORTS) : withBaseline(experiment.get(TRANSPORTS)))
                 : experiment;
     }
 

@@ -101,7 +101,7 @@ final class VariantSet {
     }
 
     /** Returns the variants {@code base} and {@code candidate} for the values of {@code --against}. */
-    private static List<PlannedVariant> against(final List<String> baselines, final List<String> candidatePlugins) {
+    private List<PlannedVariant> against(final List<String> baselines, final List<String> candidatePlugins) {
         final List<String> builds = new ArrayList<>();
         final List<String> plugins = new ArrayList<>();
         for (final String baseline : baselines) {
@@ -120,7 +120,24 @@ final class VariantSet {
                     "--against " + plugins.get(0) + " is no benchmarks.jar; if it is a plug-in, name its other version"
                             + " with --plugin");
         }
-        return PlannedVariant.against(builds.isEmpty() ? "" : builds.get(0), plugins);
+        final String build = builds.isEmpty() ? "" : builds.get(0);
+        if (plugins.isEmpty() && !candidatePlugins.isEmpty() && isRevision(build)) {
+            return PlannedVariant.against(
+                    "",
+                    ExperimentException.attributeTo(
+                            "against",
+                            () -> candidatePlugins.stream()
+                                    .map(plugin -> PluginRevision.build(build, plugin, context))
+                                    .toList()));
+        }
+        return PlannedVariant.against(build, plugins);
+    }
+
+    private static boolean isRevision(final String build) {
+        return !build.isEmpty()
+                && !build.equals(PlannedVariant.SELF)
+                && !isJar(build)
+                && !MavenArtifacts.isCoordinates(build);
     }
 
     private static boolean isJar(final String build) {
@@ -129,15 +146,11 @@ final class VariantSet {
 
     /** The user means a revision of the plug-in. That of Fizeau would compare the plug-in with itself. */
     private static void rejectRevisionWithPlugin(final PlannedVariant variant) {
-        if (!variant.plugins().isEmpty()
-                && !variant.build().isEmpty()
-                && !isJar(variant.build())
-                && !MavenArtifacts.isCoordinates(variant.build())) {
+        if (!variant.plugins().isEmpty() && isRevision(variant.build())) {
             throw new ExperimentException(
                     variant.key("build"),
                     "'" + variant.build()
-                            + "' is no file, and Fizeau cannot build a revision of a plug-in: build it in a"
-                            + " 'git worktree', and give that directory to --against");
+                            + "' is no file: to compare a plug-in with its revision, use only --plugin and --against");
         }
     }
 
@@ -192,7 +205,7 @@ final class VariantSet {
                     "the build " + variant.build() + " does not contain the plug-in for "
                             + String.join(" and ", plugin.transportNames())
                             + ": to compare two versions of it, use --plugin " + plugin.path()
-                            + " --against OLD_DIRECTORY");
+                            + " --against REVISION");
         }
     }
 

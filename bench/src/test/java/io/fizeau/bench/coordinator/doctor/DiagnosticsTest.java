@@ -42,12 +42,11 @@ class DiagnosticsTest {
         assertThat(finding.advice().isEmpty()).isEqualTo(level.compareTo(DiagnosticLevel.WARN) < 0);
     }
 
-    @CsvSource({"NaN, load unknown", "0.02, idle", "0.43, other processes take 43 %"})
-    @ParameterizedTest
-    void shouldSummariseLoadInOneLine(double unavailableCpuFraction, String expected) {
-        assertThat(Diagnostics.loadSummary(unavailableCpuFraction))
-                .contains(expected)
-                .doesNotContain("\n");
+    @Test
+    void shouldWarnOnlyOfALoadThatItHasSeen() {
+        assertThat(Diagnostics.loadWarning(0.43).orElseThrow()).contains("other processes take 43 %");
+        assertThat(Diagnostics.loadWarning(0.02)).isEmpty();
+        assertThat(Diagnostics.loadWarning(Double.NaN)).isEmpty();
     }
 
     @Test
