@@ -403,7 +403,11 @@ class EngineTest {
 
     @Test
     void shouldKeepAFinishedSuiteWholeIfTheNextIsInterrupted() {
-        isInterrupted = () -> forks.events.size() > 7 * 2 * FakeForks.SLICES;
+        isInterrupted = () -> output.toString(StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> line.contains("so far"))
+                        .count()
+                == 7;
 
         Run result = RunReader.read(runBySuite().location());
 
@@ -629,7 +633,9 @@ class EngineTest {
         Set<PlannedRow> rows = forks.sharesForks || !isSliced
                 ? Set.of()
                 : scenarios.stream().flatMap(List::stream).collect(Collectors.toSet());
-        return new Schedule(scenarios, rounds, 1, Map.of(), rows, isControlled ? rows : Set.of(), Map.of());
+        Map<PlannedRow, Duration> times =
+                scenarios.stream().flatMap(List::stream).collect(Collectors.toMap(row -> row, row -> forks.warmUp));
+        return new Schedule(scenarios, rounds, 1, times, rows, isControlled ? rows : Set.of(), Map.of());
     }
 
     private Run run(int rounds, Optional<SequentialStop> stop) {

@@ -170,7 +170,9 @@ public record MetricComparison(
 
     /** In a stored run, a row may have stopped before its baseline. Only the rounds of both say how they compare. */
     private boolean hasUnpairedRounds() {
-        return design == ComparisonDesign.SEQUENTIAL && !value.isMerged() && Double.isFinite(ratio.ratio())
+        return design == ComparisonDesign.SEQUENTIAL
+                && !value.isMerged()
+                && Double.isFinite(ratio.ratio())
                 && value.forks().count() != baselineValue.forks().count();
     }
 

@@ -226,14 +226,6 @@ final class OutcomeTable {
         final List<String> parts = new ArrayList<>(List.of(suite.title()));
         scenarios.get(0).labels().forEach((name, label) -> parts.add(isShared(name) ? label : ""));
         parts.addAll(sharedSettings());
-        return Document.joinNonEmpty(", ", parts.toArray(String[]::new));
-    }
-
-    /** Returns the part of the title that describes the rows, and that their {@linkplain #name names} omit. */
-    List<String> sharedSettings() {
-        final List<String> parts = new ArrayList<>();
-        sharedQualifiers.forEach((name, value) -> parts.add(name + '=' + value));
-        parts.add(batching());
         if (!WaitColumn.isNeeded(members)) {
             members.stream()
                     .filter(member -> evaluation.validity(member).has(FindingKind.WAIT_CHANGED))
@@ -242,6 +234,14 @@ final class OutcomeTable {
                     .findFirst()
                     .ifPresent(text -> parts.add("wait=" + text));
         }
+        return Document.joinNonEmpty(", ", parts.toArray(String[]::new));
+    }
+
+    /** Returns the part of the title that describes the rows, and that their {@linkplain #name names} omit. */
+    List<String> sharedSettings() {
+        final List<String> parts = new ArrayList<>();
+        sharedQualifiers.forEach((name, value) -> parts.add(name + '=' + value));
+        parts.add(batching());
         parts.removeIf(String::isEmpty);
         return parts;
     }

@@ -22,7 +22,8 @@ class BundledFilesTest {
         "results/runs/a.json, results/runs/a.json, false",
         "a.yaml, docs/examples/../../a.yaml, false"
     })
-    void shouldFindOnlyTheExamplesAndReferenceRunsOfTheInstallation(String file, Path typed, boolean isFound) throws IOException {
+    void shouldFindOnlyTheExamplesAndReferenceRunsOfTheInstallation(String file, Path typed, boolean isFound)
+            throws IOException {
         Files.createDirectories(home.resolve(file).getParent());
         Files.createFile(home.resolve(file));
 

@@ -111,12 +111,16 @@ class EarlierReleasesTest {
     @Test
     void shouldReplaceAScaledValueByWhatWasMeasured() throws IOException {
         unpack("store-11.zip", Path.of(store()));
-        String p50 = " where run = 'overview' and benchmark like 'Round%' and transport = 'aeron-ipc' and metric = 'p50'";
+        String p50 =
+                " where run = 'overview' and benchmark like 'Round%' and transport = 'aeron-ipc' and metric = 'p50'";
 
-        assertThat(query("select round(value), within_run_low < value and value < within_run_high, text is null from metrics" + p50))
+        assertThat(query(
+                        "select round(value), within_run_low < value and value < within_run_high, text is null from metrics"
+                                + p50))
                 .containsExactly("202,true,true");
         assertThat(query("select round(geomean(value)) from forks" + p50)).containsExactly("202");
-        assertThat(query("select count(*), count(value), count(text) from metrics")).containsExactly("995,995,946");
+        assertThat(query("select count(*), count(value), count(text) from metrics"))
+                .containsExactly("995,995,946");
         List<List<String>> before = records();
 
         execute(0, "export", "--out", store(), "new=" + STORED.resolve("manifest-3-failover.zip"));

@@ -245,11 +245,11 @@ class OpenLoopResultsTest {
                             "udp?liveness=5s&sends=batched&mtu=" + (spec.endsWith("1408") ? 1408 : 8192))
                     .note("clientNonDefaultOptions", "sends,mtu");
         }
+        assertThat(execute("show", builder.write(), "--full"))
+                .containsPattern("settings +throughput: sends=batched; udp: mtu=8192\n");
         assertThat(execute("show", builder.write()).replaceAll("\\s+", " "))
-                .contains(
-                        "settings throughput: sends=batched; udp: mtu=8192 details",
-                        "udp and udp?mtu=8k have equal effective settings",
-                        "A/A");
+                .doesNotContain("sends=batched")
+                .contains("udp and udp?mtu=8k have equal effective settings", "A/A");
     }
 
     private void assertSecondRow(final Verdict verdict) {

@@ -259,7 +259,7 @@ class RunEvaluationTest {
     }
 
     @Test
-    void shouldContinueOnlyTheUnclearRowsOfASequentialRunAndTheirBaseline() {
+    void shouldContinueAllRowsOfAnUnclearScenario() {
         run.folder().manifest().putObject("stopping").put("state", "RUNNING");
         int[] calls = {0};
         run.rounds(6).row(ROUND_TRIP, Map.of("transport", "baseline"), 1);
@@ -271,7 +271,7 @@ class RunEvaluationTest {
         assertThat(evaluation.design()).isEqualTo(ComparisonDesign.SEQUENTIAL);
         assertThat(new SequentialStoppingRule(0, RunChecks.DEFAULT).unresolvedRows(evaluation))
                 .extracting(RowKey::transport)
-                .containsExactlyInAnyOrder("baseline", "noisy");
+                .containsExactlyInAnyOrder("baseline", "noisy", "slow");
         assertThat(evaluation.comparisons())
                 .filteredOn(comparison -> comparison.row().transport().equals("slow"))
                 .extracting(MetricComparison::verdict)
@@ -304,7 +304,7 @@ class RunEvaluationTest {
                 RunEvaluation.of(evaluation.run(), "long", new RunChecks(List.of("p99"), 0, false, false));
         assertThat(ofTailOnly.value(member, Metrics.P50).value())
                 .isEqualTo(evaluation.value(member, Metrics.P50).value())
-                .isGreaterThan(3_900);
+                .isBetween(2_000.0, 2_003.0);
     }
 
     private static SuiteDescriptor suite(String benchmark) {

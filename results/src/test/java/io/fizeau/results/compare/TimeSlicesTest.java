@@ -160,7 +160,7 @@ class TimeSlicesTest {
         assertThat(OutputFormat.TEXT
                         .render(RunTable.of(RunReader.read(run.write())), true)
                         .replaceAll("\\s+", " "))
-                .contains("Some rows met only one state")
+                .contains("Some rows met only one of two core-to-core latencies, 110 ns and 500 ns")
                 .doesNotContain("No row differs");
     }
 

@@ -89,7 +89,9 @@ record ForkEstimates(
                 && Collections.disjoint(row.params().keySet(), List.of(Params.RATE, Params.IMPAIR))) {
             return Duration.ZERO; // the estimate of the adaptive warm-up covers a closed loop on loopback
         }
-        return rowPath.roundTrip().multipliedBy(SETUP_ROUND_TRIPS).plus(UNSLICED_OVERHEAD.dividedBy(timing.warmUpLimit().isZero() ? 2 : 1));
+        return rowPath.roundTrip()
+                .multipliedBy(SETUP_ROUND_TRIPS)
+                .plus(UNSLICED_OVERHEAD.dividedBy(timing.warmUpLimit().isZero() ? 2 : 1));
     }
 
     /** An iteration cannot end before its first message is sent. */

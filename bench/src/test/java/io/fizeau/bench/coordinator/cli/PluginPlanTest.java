@@ -38,6 +38,20 @@ class PluginPlanTest {
     }
 
     @Test
+    void shouldPlanTheSameSuitesAgainstAnotherVersion() throws IOException {
+        assertThat(plan("--against=self", "--link=udp-proxy"))
+                .contains("Preset overview", "roundtrip", "throughput", "recovery")
+                .doesNotContain("openloop", "tcp-nio");
+    }
+
+    @Test
+    void shouldSayWhatATimeLimitCannotFit() throws IOException {
+        assertThat(plan("--time-limit=60s", "--link=udp-proxy"))
+                .containsPattern("cannot be met.* roundtrip .*, throughput .*, recovery ");
+        assertThat(plan("--time-limit=10m", "--link=udp-proxy")).doesNotContain("--time-limit");
+    }
+
+    @Test
     void shouldKeepABaselineWhoseOptionsTheUserHasChosen() throws IOException {
         assertThat(plan("--transports=tcp-nio?wait=select,plugged", "--link=udp-proxy"))
                 .contains("Preset overview: 6 rows");
@@ -47,8 +61,8 @@ class PluginPlanTest {
     void shouldExpectALongerAdaptiveWarmUpOfAPlugin() throws IOException {
         assertThat(DryRun.of(home, "run", "--suites=roundtrip", "--rounds=1", "--transports=tcp-nio,udp")
                         .plan())
-                .contains("about 12 s");
-        assertThat(plan("--suites=roundtrip", "--rounds=1", "--skip-tck")).contains("about 18 s");
+                .contains("about 9 s");
+        assertThat(plan("--suites=roundtrip", "--rounds=1", "--skip-tck")).contains("about 16 s");
     }
 
     private String plan(String... options) throws IOException {

@@ -61,7 +61,7 @@ class OpenLoopCausesIT extends DifferentialCases {
     private void checkAdviceOnAnOverflow() throws Exception {
         CommandResult result = burst("udp?receiveBuffer=208k", 1000, 20);
         assertCause(result, Bottleneck.LOSS);
-        assertThat(result.diagnosis().nextStep(result.row())).contains("receiveBuffer");
+        assertThat(result.diagnosis().nextStep(result.row(), false)).contains("receiveBuffer");
     }
 
     private CommandResult burst(String spec, int size, int serviceUs) throws Exception {
