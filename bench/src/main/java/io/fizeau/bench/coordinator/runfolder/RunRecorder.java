@@ -16,6 +16,7 @@ import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.run.Slices;
+import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.io.UncheckedIOException;
@@ -219,6 +220,9 @@ public final class RunRecorder implements RunWriter {
     public void onStoppingStatus(final StoppingStatus state, final int rounds) {
         stoppingStatus = state;
         plannedRounds = Math.max(rounds, maxFinishedRounds);
+        if (state.state() != StoppingState.RUNNING) {
+            tryWrite(this::writeInterimManifest); // the state decides the confidence level of a finished table
+        }
     }
 
     @Override
