@@ -104,10 +104,19 @@ final class CoreToCoreText {
         return lines;
     }
 
-    private static boolean hasRowInOneState(final List<ScenarioMember> members, final double boundaryNs) {
+    /** Returns whether a row has missed a state that another row of its scenario has met. */
+    private boolean hasRowInOneState(final List<ScenarioMember> members, final double boundaryNs) {
         return members.stream()
-                .anyMatch(member -> Double.isNaN(
-                        medianValue(member, ns -> ns <= boundaryNs) + medianValue(member, ns -> ns > boundaryNs)));
+                .collect(Collectors.groupingBy(
+                        member -> evaluation.scenario(member.key()).key(),
+                        Collectors.mapping(
+                                member -> samples(member).stream()
+                                        .map(sample -> sample.latencyNs() > boundaryNs)
+                                        .collect(Collectors.toSet()),
+                                Collectors.toSet())))
+                .values()
+                .stream()
+                .anyMatch(states -> states.size() > 1);
     }
 
     private Optional<String> change(final List<ScenarioMember> members) {

@@ -107,7 +107,18 @@ class EarlierReleasesTest {
         assertThat(records()).isEqualTo(before);
     }
 
-    /** The forks of that p50 are those of the reference run, whose store had 229 ns for them. */
+    /** Its release printed 229 ns, which no fork has measured. The ratio is that of the common rounds. */
+    @Test
+    void shouldShowWhatARowWithFewerRoundsHasMeasured() {
+        assertThat(execute(
+                        0,
+                        "show",
+                        STORED.resolve("manifest-3-unequal-rounds.zip").toString()))
+                .containsPattern("aeron-ipc +spin +202 ns .* 37x faster \\(23-59\\)")
+                .doesNotContain("*");
+    }
+
+    /** The store has the same run. */
     @Test
     void shouldReplaceAScaledValueByWhatWasMeasured() throws IOException {
         unpack("store-11.zip", Path.of(store()));

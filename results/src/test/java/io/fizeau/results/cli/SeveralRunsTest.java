@@ -110,7 +110,7 @@ class SeveralRunsTest {
         assertThat(execute("compare", "Intel Xeon Platinum=" + run, "AMD EPYC 7R13 48-Core=" + copy(run))
                         .out()
                         .lines())
-                .anyMatch(line -> line.matches(".* 5.5x slower .* 5.5x slower +slower in 2"))
+                .anyMatch(line -> line.matches(".* 2.4x slower .* 2.4x slower +slower in 2"))
                 .hasSizeLessThanOrEqualTo(40)
                 .allMatch(line -> line.length() <= 100);
     }
@@ -322,5 +322,12 @@ class SeveralRunsTest {
         return Stream.of("benchmark_full", "params", "metric", "value", "ratio", "ratio_low", "ratio_high")
                 .map(name -> record.get(name).toString())
                 .toList();
+    }
+
+    @Test
+    void shouldFitTheDefaultRunOnOneScreen() {
+        assertThat(execute("show", "reference/overview.zip").out().lines())
+                .hasSizeLessThanOrEqualTo(28)
+                .allMatch(line -> line.length() <= 100);
     }
 }

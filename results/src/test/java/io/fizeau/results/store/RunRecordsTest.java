@@ -33,7 +33,7 @@ class RunRecordsTest {
 
     @Test
     void shouldTypeTheParameters() {
-        records = StoreFixture.records(Path.of("reference/overview.zip"));
+        records = StoreFixture.records(Path.of("src/test/resources/stored/manifest-3-unequal-rounds.zip"));
 
         assertThat(where(StoreTable.PARAMETERS, "parameter", "rtoMin").get(0))
                 .containsEntry("number", 2e8)
@@ -47,7 +47,7 @@ class RunRecordsTest {
 
     @Test
     void shouldExportTheRatioOfTheTableAndThePausesOfEachFork() {
-        records = StoreFixture.records(Path.of("reference/overview.zip"));
+        records = StoreFixture.records(Path.of("src/test/resources/stored/manifest-3-unequal-rounds.zip"));
 
         assertThat(where(StoreTable.COMPARISONS, "outcome", "5.5x slower (4.7-6.5)"))
                 .singleElement()
