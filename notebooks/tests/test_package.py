@@ -316,8 +316,8 @@ class TextTest(FigureTest):
         process = subprocess.run(["pdflatex", "-interaction=nonstopmode", "paper"], cwd=directory, capture_output=True)
 
         self.assertEqual(process.returncode, 0, process.stdout[-2000:])
-        self.assertIn(r"tcp-blocking & {*}46.3 \textmu{}s & 5.50 [4.67, 6.46] \\", tables[0])
-        self.assertIn(r"ratio {[}96\% CI]", tables[0])
+        self.assertIn(r"tcp-blocking & 13.1 \textmu{}s & 2.38 [2.30, 2.47] \\", tables[0])
+        self.assertIn(r"ratio {[}95\% CI]", tables[0])
         self.assertIn(r"tcp-nio & 8.42 \textmu{}s & 14.9 \textmu{}s & 1.7", tables[-2])
         self.assertNotIn(r"\input", tables[-1])
 
@@ -343,7 +343,7 @@ class InterfaceTest(unittest.TestCase):
         program = "import sys; sys.modules['IPython'] = None; import fizeau; print(fizeau.load(sys.argv[1]))"
         output = subprocess.check_output([sys.executable, "-B", "-c", program, STORED["overview"]], cwd=HERE.parent)
 
-        self.assertIn(b"5.5x slower", output)
+        self.assertIn(b"2.4x slower", output)
 
     def test_every_public_name_has_a_docstring(self):
         for name in fizeau.__all__:

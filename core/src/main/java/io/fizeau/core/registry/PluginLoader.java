@@ -123,6 +123,12 @@ public final class PluginLoader extends URLClassLoader {
         return SimpleTransportAdapter.providerClass(provider).getClassLoader() instanceof PluginLoader;
     }
 
+    /** Returns whether a transport or layer comes from a plug-in that has more than one jar or class directory. */
+    public static boolean hasLibraries(final Object provider) {
+        return SimpleTransportAdapter.providerClass(provider).getClassLoader() instanceof PluginLoader loader
+                && loader.classPath.size() > 1;
+    }
+
     /** Returns the plug-in's jars and class directories in class path order. */
     public List<Path> classPath() {
         return classPath;

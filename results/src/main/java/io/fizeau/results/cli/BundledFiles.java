@@ -14,6 +14,14 @@ public final class BundledFiles {
         return locate(path, Path.of(System.getProperty("fizeau.home", "")));
     }
 
+    /** Returns where a default output goes: into the work directory, if it would lie among the located files of the installation. */
+    static Path outsideInstallation(final Path file) {
+        final Path home = Path.of(System.getProperty("fizeau.home", ""));
+        return home.isAbsolute() && DIRECTORIES.stream().map(home::resolve).anyMatch(file::startsWith)
+                ? Path.of(System.getProperty("fizeau.work", ""), String.valueOf(file.getFileName()))
+                : file;
+    }
+
     static Path locate(final Path path, final Path home) {
         final Path bundled = home.resolve(path.normalize());
         return DIRECTORIES.stream().anyMatch(path.normalize()::startsWith)

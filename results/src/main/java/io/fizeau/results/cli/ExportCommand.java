@@ -72,7 +72,9 @@ public final class ExportCommand implements Callable<Integer> {
         }
         // Normalizing resolves '.' to the name of the folder.
         final Path folder = run.location().toAbsolutePath().normalize();
-        final Path file = outputPath == null ? folder.resolveSibling(folder.getFileName() + ".zip") : outputPath;
+        final Path file = outputPath == null
+                ? BundledFiles.outsideInstallation(folder.resolveSibling(folder.getFileName() + ".zip"))
+                : outputPath;
         RunOutputs.check(file, List.of(run.location()));
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new ResultsException(file + ": already exists; remove it, or name another file with --out");

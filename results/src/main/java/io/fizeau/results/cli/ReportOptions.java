@@ -68,8 +68,9 @@ final class ReportOptions {
      * @throws ResultsException if the file cannot be written.
      */
     void write(final String content, final String defaultName, final List<Path> runLocations) {
-        final Path file =
-                outputFile == null ? defaultFile(runLocations.get(runLocations.size() - 1), defaultName) : outputFile;
+        final Path file = outputFile == null
+                ? BundledFiles.outsideInstallation(defaultFile(runLocations.get(runLocations.size() - 1), defaultName))
+                : outputFile;
         try {
             if (outputFile == null) {
                 OutputFile.writeNoFollow(file, content);

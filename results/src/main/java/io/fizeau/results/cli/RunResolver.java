@@ -131,7 +131,7 @@ final class RunResolver {
         if (!Files.isDirectory(runsDirectory)) {
             throw new ResultsException(
                     runsDirectory
-                            + ": the directory does not exist, so there is no run yet: 'fizeau run' creates one, and results/reference has examples");
+                            + ": the directory does not exist, so there is no run yet: 'fizeau run' creates one, and 'fizeau show results/reference/overview' shows an example");
         }
         return list(runsDirectory, entry -> Files.isDirectory(entry) || isPacked(entry));
     }

@@ -91,7 +91,9 @@ public final class ComparisonTable {
     static String intervalHeading(final List<MetricComparison> comparisons) {
         return comparisons.stream()
                 .map(MetricComparison::intervalHeading)
-                .findFirst()
+                .distinct()
+                .sorted()
+                .reduce((a, b) -> a.replace(" CI", " or ") + b)
                 .orElse("CI");
     }
 

@@ -173,16 +173,24 @@ public final class StoreMigration {
                 .forEach(table -> tables.define(table, AeronNakLabels.sql(tables.get(table), forks)));
     }
 
-    /** The value of a row that stopped before its baseline was scaled. It becomes the geometric mean of its forks, if they have one. */
+    /**
+     * The value of a row that stopped before its baseline was scaled. It becomes the geometric mean or the median of its forks,
+     * whichever the other rows have for that metric, and otherwise unknown.
+     */
     private static void from11(final StoreTables tables) {
         tables.define(
                 "metrics", String.format(Locale.ROOT, """
-                SELECT * EXCLUDE (rescaled, measured) REPLACE (
-                    if(rescaled, measured, value) AS value,
-                    if(rescaled, within_run_low * measured / value, within_run_low) AS within_run_low,
-                    if(rescaled, within_run_high * measured / value, within_run_high) AS within_run_high,
+                SELECT * EXCLUDE (rescaled, mean, median, is_mean, is_median) REPLACE (
+                    if(rescaled, CASE WHEN is_mean THEN mean WHEN is_median THEN median END, value) AS value,
+                    if(rescaled, if(is_mean, within_run_low * mean / value, NULL), within_run_low) AS within_run_low,
+                    if(rescaled, if(is_mean, within_run_high * mean / value, NULL), within_run_high) AS within_run_high,
                     if(rescaled, NULL, text) AS text)
-                FROM %s LEFT JOIN (SELECT run, row, metric, %s AS measured FROM %s GROUP BY ALL) USING (run, row, metric)
+                FROM (
+                    SELECT *,
+                        bool_and(abs(value - mean) <= 1e-9 * value) FILTER (NOT rescaled) OVER peers AS is_mean,
+                        bool_and(abs(value - median) <= 1e-9 * value) FILTER (NOT rescaled) OVER peers AS is_median
+                    FROM %s LEFT JOIN (SELECT run, row, metric, %s AS mean, median(value) AS median FROM %s GROUP BY ALL) USING (run, row, metric)
+                    WINDOW peers AS (PARTITION BY run, benchmark, metric))
                 """, tables.get("metrics"), GEOMETRIC_MEAN, tables.get("forks")));
     }
 }

@@ -74,7 +74,10 @@ final class RatioCharts {
                             "The ratio of " + metric.label() + " to that of the baseline in the same run.",
                             rows,
                             new ChartAxis(
-                                    "ratio to the baseline" + (hasIntervals ? ", " + evaluation.intervalHeading() : ""),
+                                    "ratio to the baseline"
+                                            + (hasIntervals
+                                                    ? ", " + evaluation.intervalHeading(scenario.members())
+                                                    : ""),
                                     AxisUnit.RATIO,
                                     AxisScale.LOG),
                             names,

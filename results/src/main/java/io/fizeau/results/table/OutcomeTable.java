@@ -366,7 +366,7 @@ final class OutcomeTable {
         return (hasOneMetric || leadMetrics().size() > 1 ? "" : leadMetrics().get(0) + ' ') + "vs "
                 + (baselines.size() == 1 && baselines.get(0).length() <= MAX_SHORT_NAME ? baselines.get(0) : "baseline")
                 + " ("
-                + evaluation.intervalHeading() + ')';
+                + evaluation.intervalHeading(members) + ')';
     }
 
     private List<String> baselineNames() {

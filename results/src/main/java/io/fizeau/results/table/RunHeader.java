@@ -64,7 +64,8 @@ final class RunHeader {
                 host.cpu().isEmpty() ? "" : '(' + host.cpu() + ')');
         final String jvm = JvmSummary.sharedText(run);
         final RoundCounts rounds = manifest.rounds();
-        return incompletePrefix(Document.joinNonEmpty(", ", manifest.incompleteReason(), roundCounts(rounds)))
+        return incompletePrefix(Document.joinNonEmpty(
+                        ", ", manifest.incompleteReason(), manifest.sweep().isPresent() ? "" : roundCounts(rounds)))
                 + Document.joinNonEmpty(
                         ", ",
                         Document.joinNonEmpty(" ", "Fizeau", valueOrEmpty(manifest.build(), "version"), cpus),
@@ -84,8 +85,9 @@ final class RunHeader {
         return topology.isEmpty() ? manifest.topology() : topology;
     }
 
-    private static String roundCounts(final RoundCounts rounds) {
-        return rounds.finished() + " of " + NumberFormats.pluralize(rounds.planned(), "round");
+    private String roundCounts(final RoundCounts rounds) {
+        return rounds.finished() + " of " + NumberFormats.pluralize(rounds.planned(), "round")
+                + (manifest.forks().stream().anyMatch(run.inFirstRounds(0)) ? " of the last suite" : "");
     }
 
     /** Returns the title of the full output. */

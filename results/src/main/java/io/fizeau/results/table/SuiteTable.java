@@ -70,7 +70,7 @@ final class SuiteTable {
                 member ->
                         leadComparison(member).map(MetricComparison::ratioText).orElse(""));
         addColumn(
-                GridColumn.leftJoined(evaluation.intervalHeading()),
+                GridColumn.leftJoined(evaluation.intervalHeading(members)),
                 member -> leadComparison(member)
                         .map(MetricComparison::intervalText)
                         .orElse(""));

@@ -41,19 +41,28 @@ final class SweepDocument {
         this.curves = curves;
     }
 
-    Document document() {
-        final List<LabeledText> footer = new ArrayList<>(
-                Stream.concat(notes(), DerivedSettings.lines(run)).toList());
-        footer.add(new LabeledText("legend", legend()));
-        footer.add(new LabeledText("run", run.location().toString()));
+    /** The abridged form has a heading of one line, and neither the legend nor the derived settings. */
+    Document document(final boolean isAbridged) {
+        final RunHeader header = new RunHeader(run);
+        final List<LabeledText> footer = new ArrayList<>(notes().toList());
+        if (isAbridged) {
+            LabeledText.of("network", List.of(header.network())).forEach(footer::add);
+            footer.add(RunDocument.details(run));
+        } else {
+            DerivedSettings.lines(run).forEach(footer::add);
+            footer.add(new LabeledText("legend", legend()));
+            footer.add(new LabeledText("run", run.location().toString()));
+        }
         return new Document(
                 Document.NARROW_WIDTH,
-                title(),
+                isAbridged ? header.headline() : title(),
                 Stream.of(
+                                LabeledText.of(
+                                        "limit", isAbridged ? List.of(String.join(", ", sweep.slo())) : List.of()),
                                 summary(),
                                 VariantSummary.labels(run.manifest()),
                                 LabeledText.of("variants", VariantSummary.differences(run.manifest())),
-                                new RunHeader(run).lines().stream())
+                                isAbridged ? LabeledText.of("path", List.of(header.path())) : header.lines().stream())
                         .flatMap(Function.identity())
                         .toList(),
                 Stream.concat(

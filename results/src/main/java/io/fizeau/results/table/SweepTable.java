@@ -75,7 +75,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
 
     @Override
     public Document document(final boolean isAbridged) {
-        return new SweepDocument(run, sweep, curves).document();
+        return new SweepDocument(run, sweep, curves).document(isAbridged);
     }
 
     @Override

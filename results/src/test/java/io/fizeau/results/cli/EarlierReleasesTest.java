@@ -131,12 +131,26 @@ class EarlierReleasesTest {
                 .containsExactly("202,true,true");
         assertThat(query("select round(geomean(value)) from forks" + p50)).containsExactly("202");
         assertThat(query("select count(*), count(value), count(text) from metrics"))
-                .containsExactly("995,995,946");
+                .containsExactly("995,993,946");
+        String values =
+                "select row, metric, value::FLOAT from metrics where run = 'overview' and metric similar to '.*(cpu|slice|p50|throughput).*' order by all";
+        List<String> migrated = query(values);
         List<List<String>> before = records();
 
         execute(0, "export", "--out", store(), "new=" + STORED.resolve("manifest-3-failover.zip"));
 
         assertThat(records()).isEqualTo(before);
+        String fresh = temp.resolve("fresh").toString();
+        execute(
+                0,
+                "export",
+                "--out",
+                fresh,
+                STORED.resolve("manifest-3-unequal-rounds.zip").toString());
+        assertThat(execute(0, "query", "--store", fresh, "--format", "csv", values.replace("run = 'overview' and", ""))
+                        .lines()
+                        .skip(1))
+                .containsExactlyElementsOf(migrated);
     }
 
     @Test

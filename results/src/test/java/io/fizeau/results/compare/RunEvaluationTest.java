@@ -345,4 +345,22 @@ class RunEvaluationTest {
                 .returns("aeron-udp?fc=max", comparison -> comparison.row().transport())
                 .returns(Verdict.BETTER, MetricComparison::verdict);
     }
+
+    @ParameterizedTest
+    @CsvSource({"RUNNING, 0.01", "RESOLVED, 0.05", "TIME_LIMIT, 0.05"})
+    void shouldTestAFinishedSuiteAtALevelOfItsOwn(String state, double lastAlpha) {
+        RunFolderBuilder folder = run.folder().transport("a", "spinning").transport("b", "spinning");
+        folder.manifest().putObject("stopping").put("state", state).put("precision", 0);
+        for (int round = 0; round < 9; round++) {
+            folder.closed(round, "a", 1_000 + round).closed(round, "b", 2_000 - round);
+        }
+        for (int round = 0; round < 4; round++) {
+            folder.oneWay(round, "a", "batched", 1e6 + round).oneWay(round, "b", "batched", 2e6);
+        }
+
+        assertThat(evaluate("a").comparisons().stream()
+                        .map(MetricComparison::alpha)
+                        .distinct())
+                .containsExactly(0.03, lastAlpha);
+    }
 }

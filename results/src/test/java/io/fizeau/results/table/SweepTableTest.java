@@ -46,7 +46,7 @@ class SweepTableTest {
 
         final String text = OutputFormat.TEXT.render(table(), true);
 
-        assertThat(text).startsWith("test: LOOPBACK, latency vs. load, limit p99=100us\n");
+        assertThat(text).startsWith("Fizeau 1.0 on 2 CPUs (A), JDK 17.0.15, loopback. 2 min.\nlimit     p99=100us\n");
         assertThat(text).contains("tcp-nio, 32 B\n");
         assertThat(text.lines().filter(line -> line.matches(" *(8000|11.31k|16k|32k) .*")))
                 .hasSize(4)

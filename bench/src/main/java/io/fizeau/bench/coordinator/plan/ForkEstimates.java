@@ -34,7 +34,7 @@ record ForkEstimates(
     /** The adaptive warm-up of a time-sliced fork, with the switches between slices. A fixed one waits about as long for the compilers. */
     private static final Duration SLICED_WARM_UP = Duration.ofSeconds(2);
 
-    /** What a plug-in adds to the adaptive warm-up. {@code tcp-nio} settles within 2 s, Netty within 7 s, and gRPC after 8 s or never. */
+    /** What a plug-in with libraries adds to the adaptive warm-up. {@code tcp-nio} settles within 2 s, Netty within 7 s, and gRPC after 8 s or never. */
     private static final Duration PLUGIN_WARM_UP = Duration.ofSeconds(7);
 
     /** What each byte of a message adds to it: the compilers wait for thousands of messages, which loopback copies at some GB/s. */
@@ -74,7 +74,7 @@ record ForkEstimates(
     private Duration slowWarmUp(final PlannedRow row, final ForkTiming timing) {
         final boolean isPlugin = SlicePlan.transport(row, registry)
                 .map(ConfiguredTransport::transport)
-                .filter(PluginLoader::isPlugin)
+                .filter(PluginLoader::hasLibraries)
                 .isPresent();
         final Duration time = (isPlugin ? PLUGIN_WARM_UP : Duration.ZERO)
                 .plusNanos(WARM_UP_NS_PER_BYTE * OpenLoopParams.parseLong(row.params(), Params.MESSAGE_BYTES, 0));

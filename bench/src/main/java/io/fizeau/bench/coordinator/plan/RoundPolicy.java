@@ -39,7 +39,10 @@ public record RoundPolicy(int rounds, Optional<Duration> timeLimit, boolean isSl
                 experiment.has(PRECISION) && hasRounds, "cannot be combined with --rounds: it chooses the rounds");
 
         final boolean isOpenEnded = !hasRounds
-                && (experiment.has(PRECISION) || !experiment.declaredVariants().isEmpty() || preset.isSequential());
+                && (experiment.has(PRECISION)
+                        || experiment.has(TIME_LIMIT)
+                        || !experiment.declaredVariants().isEmpty()
+                        || preset.isSequential());
         final boolean isSliced = !experiment.get(NO_SLICES)
                 && !needsUnslicedTail(experiment, catalog)
                 && host.canStopProcesses().getAsBoolean();
@@ -47,9 +50,7 @@ public record RoundPolicy(int rounds, Optional<Duration> timeLimit, boolean isSl
             final Duration timeLimit = experiment.has(TIME_LIMIT) ? experiment.get(TIME_LIMIT) : preset.timeLimit();
             return new RoundPolicy(Verdict.MIN_ROUNDS, Optional.of(timeLimit), isSliced);
         }
-        TIME_LIMIT.rejectIf(
-                experiment.has(TIME_LIMIT),
-                "needs --against, variants, --precision or a sequential preset, and cannot be combined with --rounds or --slurm");
+        TIME_LIMIT.rejectIf(experiment.has(TIME_LIMIT), "cannot be combined with --rounds or --slurm");
         return new RoundPolicy(isOpenEnded ? preset.rounds() : experiment.get(ROUNDS), Optional.empty(), isSliced);
     }
 

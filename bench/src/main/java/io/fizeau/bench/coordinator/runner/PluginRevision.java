@@ -30,8 +30,16 @@ final class PluginRevision {
                 () -> revision.buildClassPath(context.settings().terminal());
         // A build would disturb another measurement.
         final List<Path> entries = revision.isBuilt() ? build.get() : context.withLock(build);
-        return isProject
-                ? entries.get(0).resolve("../..").normalize().toString()
-                : entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        if (!isProject) {
+            return text(entries);
+        }
+        final String project = entries.get(0).resolve("../..").normalize().toString();
+        final List<Path> resolved = Plugin.find(project).classPath();
+        final List<Path> own = revision.withOwnModules(resolved);
+        return own.equals(resolved) ? project : text(own);
+    }
+
+    private static String text(final List<Path> classPath) {
+        return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 }

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  */
 public record TckResults(TckCache cache, ProgressListener progress, GracefulShutdown shutdown, TckExecutor executor) {
     /** The typical duration of the TCK for one transport. */
-    static final Duration TIME_ESTIMATE = Duration.ofSeconds(25);
+    static final Duration TIME_ESTIMATE = Duration.ofSeconds(10);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 

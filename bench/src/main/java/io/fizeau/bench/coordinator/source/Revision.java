@@ -16,6 +16,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -192,6 +194,30 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
                 root,
                 commit,
                 String.join("\n", TemporaryWorkspace.lines(directory.resolve(COMMAND))));
+    }
+
+    /**
+     * Returns the class path of a project in the built tree, with the tree's own jars in place of installed ones, which may be the
+     * candidate's.
+     *
+     * @throws TransportException if an entry is still the project's own code from another build.
+     */
+    public List<Path> withOwnModules(final List<Path> entries) {
+        try {
+            final MavenProjects projects = new MavenProjects(realPath(clonePath()));
+            final List<Path> ownEntries = new ArrayList<>(entries);
+            projects.installedJars(MavenProjects.localRepository())
+                    .forEach((built, installed) -> Collections.replaceAll(ownEntries, installed, built));
+            for (final Path entry : ownEntries) {
+                if (!entry.startsWith(directory)) {
+                    requireLibrary(entry, projects);
+                }
+            }
+            return ownEntries;
+        } catch (final IOException e) {
+            throw ExternalBuild.unusableBuildError(
+                    name, '(' + shortCommit() + ") cannot be used: " + e.getMessage(), e);
+        }
     }
 
     /** The clone has the name of the working tree, from which Gradle derives those of its jars. */

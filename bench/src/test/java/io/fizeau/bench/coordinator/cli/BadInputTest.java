@@ -85,7 +85,7 @@ class BadInputTest {
                 "run --suites openloop --transports tcp-nio --sizes 9999999         | 9999999 B",
                 "run --precision much                                 | --precision much",
                 "run --precision 0%                                   | --precision 0%",
-                "run --preset quick --time-limit 5m                   | --time-limit needs --against",
+                "run --rounds 5 --time-limit 5m                       | --time-limit cannot be combined with --rounds",
                 "run --against self --time-limit soon                 | --time-limit soon",
                 "run --precision 3% --rounds 9                        | cannot be combined with --rounds",
                 "run --precision 3% --transports tcp-nio              | needs something to compare",

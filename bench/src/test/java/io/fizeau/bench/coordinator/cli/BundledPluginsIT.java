@@ -90,7 +90,7 @@ class BundledPluginsIT {
                 "run --rounds 1 --skip-tck --suites throughput --sizes 32 --transports http2 -- -wi 0 -i 1 -r 100ms";
         try (FizeauProcess fizeau = FizeauProcess.start(home, arguments.split(" "))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
-            assertThat(fizeau.out()).containsPattern("settings +throughput:[^\\n]* ordered=true");
+            assertThat(fizeau.out()).contains("sets ordered=true for http2");
         }
     }
 

@@ -2,7 +2,9 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +50,9 @@ class PluginPlanTest {
     void shouldSayWhatATimeLimitCannotFit() throws IOException {
         assertThat(plan("--time-limit=60s", "--link=udp-proxy"))
                 .containsPattern("cannot be met.* roundtrip .*, throughput .*, recovery ");
-        assertThat(plan("--time-limit=10m", "--link=udp-proxy")).doesNotContain("--time-limit");
+        assertThat(plan("--time-limit=2m", "--suites=roundtrip"))
+                .contains("more rounds until a verdict")
+                .doesNotContain("--time-limit");
     }
 
     @Test
@@ -58,11 +62,22 @@ class PluginPlanTest {
     }
 
     @Test
-    void shouldExpectALongerAdaptiveWarmUpOfAPlugin() throws IOException {
+    void shouldExpectALongerAdaptiveWarmUpOfAPluginWithLibraries() throws IOException {
         assertThat(DryRun.of(home, "run", "--suites=roundtrip", "--rounds=1", "--transports=tcp-nio,udp")
                         .plan())
                 .contains("about 9 s");
-        assertThat(plan("--suites=roundtrip", "--rounds=1", "--skip-tck")).contains("about 16 s");
+        assertThat(plan("--suites=roundtrip", "--rounds=1", "--skip-tck")).contains("about 9 s");
+        Path classes = Files.createDirectories(home.resolve("library/META-INF")).getParent();
+        assertThat(DryRun.of(
+                                home,
+                                "run",
+                                "--plugin=" + PluginJar.of(home, PluginJar.ReliableUdp.class) + File.pathSeparator
+                                        + classes,
+                                "--suites=roundtrip",
+                                "--rounds=1",
+                                "--skip-tck")
+                        .plan())
+                .contains("about 16 s");
     }
 
     private String plan(String... options) throws IOException {

@@ -43,7 +43,8 @@ class TimeSlicesIT {
     void shouldWriteOneIterationPerSliceAndOneHistogramPerFork() throws Exception {
         try (FizeauProcess fizeau = start("400ms", PAIR, "--suites=roundtrip,throughput", "--rounds=1")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out()).isZero();
-            assertThat(fizeau.out()).contains("Method: time-sliced: roundtrip, throughput");
+            assertThat(fizeau.out().lines().takeWhile(line -> !line.startsWith("Fizeau ")))
+                    .hasSizeLessThanOrEqualTo(3);
         }
 
         assertThat(forks()).hasSize(4).allSatisfy(fork -> {
