@@ -380,7 +380,7 @@ public class OptionEffectIT {
                 .plan();
 
         assertThat(plan.lines().filter(line -> line.startsWith("  ")))
-                .hasSize(6)
+                .hasSize(4)
                 .allMatch(row -> row.matches(".*  plugged \\[(base|candidate)] .*"));
     }
 
