@@ -37,7 +37,7 @@ public final class RunReport {
             page.gate(evaluation.gate());
         }
         if (run.manifest().sweep().isPresent()) {
-            final Document document = SweepTable.of(run).document(true);
+            final Document document = SweepTable.of(run).document(false);
             page.summary(document);
             charts.summary().forEach(page::section);
             page.section("rates", "Rates");

@@ -108,9 +108,8 @@ class LinkRunIT {
                 + " --impair up.loss=10%:delay=50ms:rate=100mbit -- -p congestion=reno -w 100ms -r 200ms";
         try (FizeauProcess fizeau = FizeauProcess.start(home, command.split(" ", -1))) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
-            JsonNode findings = manifest().get("forks").get(0).get("findings");
-            assertThat(findings.findValuesAsText("kind")).contains("TOO_SHORT");
-            assertThat(findings.toString()).containsPattern("use '-- -w \\d+s");
+            assertThat(fizeau.out().replaceAll("\\s+", " "))
+                    .containsPattern("invalid .*: too short for its steady state: use '-- -w \\d+s");
         }
     }
 

@@ -75,7 +75,7 @@ class RequestedSettingsIT {
                 .toString();
         String older = PluginJar.of(home, PluginJar.Older.class).toString();
 
-        assertThat(against(plugin, "main").error()).contains("revision of a plug-in");
+        assertThat(against(plugin, "main").error()).contains("Plugged.jar is not in a git working tree");
         assertThat(against(plugin, copy).plan()).contains("A/A test");
         assertThat(against(plugin, older).plan()).doesNotContain("A/A test");
     }
