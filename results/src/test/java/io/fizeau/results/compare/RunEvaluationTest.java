@@ -363,4 +363,19 @@ class RunEvaluationTest {
                         .distinct())
                 .containsExactly(0.03, lastAlpha);
     }
+
+    @Test
+    void shouldAcceptABaselineBeforeTheFirstLookOfAnInterruptedRun() {
+        RunFolderBuilder folder = run.folder().transport("a", "spinning").transport("b", "spinning");
+        for (int round = 0; round < 2; round++) {
+            folder.closed(round, "a", 1_000 + round).closed(round, "b", 2_000);
+        }
+        folder.rounds(4, 2).incomplete("interrupted");
+
+        assertThat(RunEvaluation.of(RunReader.read(folder.write()), "b", RunChecks.DEFAULT)
+                        .comparisons())
+                .isNotEmpty()
+                .allMatch(comparison -> comparison.baseline().transport().equals("b")
+                        && !comparison.verdict().isTested());
+    }
 }
