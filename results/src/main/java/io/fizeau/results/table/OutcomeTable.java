@@ -98,8 +98,8 @@ final class OutcomeTable {
         }
         final boolean isNarrow = grid("", false).width() > width;
         final DocumentTable table = new DocumentTable(title(), grid("", isNarrow), wideRanges());
-        if (isNarrow && hasWaits) {
-            // The column of the wait strategies is not worth two more lines. The full table has it.
+        if (isNarrow && hasWaits && membersWithChangedWait().findAny().isEmpty()) {
+            // The column of the wait strategies is not worth two more lines, unless the harness has changed one.
             columns.remove(0);
             cellFormatters.remove(0);
             if (grid(title(), false).width() <= width) {
@@ -227,8 +227,7 @@ final class OutcomeTable {
         scenarios.get(0).labels().forEach((name, label) -> parts.add(isShared(name) ? label : ""));
         parts.addAll(sharedSettings());
         if (!WaitColumn.isNeeded(members)) {
-            members.stream()
-                    .filter(member -> evaluation.validity(member).has(FindingKind.WAIT_CHANGED))
+            membersWithChangedWait()
                     .map(WaitColumn::text)
                     .filter(text -> !text.isEmpty())
                     .findFirst()
@@ -433,5 +432,9 @@ final class OutcomeTable {
         return comparison.verdict() == lead.verdict()
                 && (lead.verdict() == Verdict.BETTER
                         || comparison.logRegression() - lead.logRegression() < Math.log(2));
+    }
+
+    private Stream<ScenarioMember> membersWithChangedWait() {
+        return members.stream().filter(member -> evaluation.validity(member).has(FindingKind.WAIT_CHANGED));
     }
 }
