@@ -365,7 +365,7 @@ final class ComparisonEngine {
                     .orElse(-1);
         }
 
-        /** Returns the mean of all that this side has measured. The geometric mean of the unanswered requests would hide their bursts. */
+        /** Returns the mean over all of this side's forks or runs. The geometric mean of the unanswered requests would hide their bursts. */
         MetricValue mean(final ComparisonDesign design) {
             final double[] values = ComparisonSamples.toArray(
                     design == ComparisonDesign.RUNS ? valuesByRun : List.copyOf(valuesByRound.values()));

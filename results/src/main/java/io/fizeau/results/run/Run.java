@@ -50,8 +50,8 @@ public record Run(
     }
 
     /**
-     * Returns a filter for the forks of the first rounds. The default run finishes one suite before the next starts its rounds
-     * anew, so all forks of the earlier suites pass.
+     * Returns a filter for the forks of the first rounds. The default run finishes one suite before the next starts at round 0,
+     * so all forks of the earlier suites pass.
      */
     public Predicate<ForkEntry> inFirstRounds(final int count) {
         final List<ForkEntry> forks = manifest.forks();

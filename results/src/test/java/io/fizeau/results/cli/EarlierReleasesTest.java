@@ -107,7 +107,7 @@ class EarlierReleasesTest {
         assertThat(records()).isEqualTo(before);
     }
 
-    /** Its release printed 229 ns, which no fork has measured. The ratio is that of the common rounds. */
+    /** Its release printed a scaled 229 ns. The ratio is that of the common rounds. */
     @Test
     void shouldShowWhatARowWithFewerRoundsHasMeasured() {
         assertThat(execute(

@@ -302,7 +302,7 @@ final class PlanPrinter implements RunListener {
                                             suite.apply(row).equals(name) ? schedule.forkTime(row) : Duration.ZERO))))
                             .collect(Collectors.joining(", "))
                     + '.');
-        } else if (plan.isOneQuestion() && limit.compareTo(neededTime.dividedBy(2)) < 0) {
+        } else if (plan.seeksChangeOrPrecision() && limit.compareTo(neededTime.dividedBy(2)) < 0) {
             println("Note: --time-limit is too short for noisy comparisons, which need up to "
                     + NumberFormats.estimate(neededTime) + '.');
         }

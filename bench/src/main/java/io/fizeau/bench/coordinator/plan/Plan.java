@@ -100,7 +100,7 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
 
     /** Returns whether the time limit grows with the work. That of a preset's own table does not, because it promises a quick result. */
     public boolean hasGrowingTimeLimit() {
-        return !experiment.has(TIME_LIMIT) && isOneQuestion();
+        return !experiment.has(TIME_LIMIT) && seeksChangeOrPrecision();
     }
 
     /** Returns the time up to which the run adds rounds, given that of its first rounds; zero if the rounds are fixed. */
@@ -115,7 +115,7 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
      * answers, so each finishes before the next starts.
      */
     public Optional<SequentialStop> newSequentialStop() {
-        final boolean isBySuite = experiment.jar().isEmpty() && !isOneQuestion();
+        final boolean isBySuite = experiment.jar().isEmpty() && !seeksChangeOrPrecision();
         return policy.timeLimit()
                 .map(limit -> new SequentialStop(
                         new SequentialStoppingRule(experiment.get(PRECISION), checks),
@@ -125,7 +125,7 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
     }
 
     /** Returns whether the run looks for a change or a precision, and is not just a set of tables. */
-    public boolean isOneQuestion() {
+    public boolean seeksChangeOrPrecision() {
         return !experiment.declaredVariants().isEmpty() || checks.failOnRegression() || experiment.has(PRECISION);
     }
 }

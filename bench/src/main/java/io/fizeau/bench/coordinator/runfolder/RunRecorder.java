@@ -139,7 +139,7 @@ public final class RunRecorder implements RunWriter {
     @Override
     public void add(final PlannedRow row, final int round, final int orderInRound, final ForkOutcome outcome) {
         final int index = forks.size();
-        finishedRounds = Math.min(finishedRounds, round); // a suite may start its rounds anew
+        finishedRounds = Math.min(finishedRounds, round); // the next suite resets the round count
         final RunResult result = outcome.result();
         final Map<Note, String> notes = new LinkedHashMap<>(outcome.notes());
         if (result != null) {
