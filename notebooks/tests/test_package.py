@@ -318,7 +318,7 @@ class TextTest(FigureTest):
         self.assertEqual(process.returncode, 0, process.stdout[-2000:])
         self.assertIn(r"tcp-blocking & 13.1 \textmu{}s & 2.38 [2.30, 2.47] \\", tables[0])
         self.assertIn(r"ratio {[}95\% CI]", tables[0])
-        self.assertIn(r"tcp-nio & 8.42 \textmu{}s & 14.9 \textmu{}s & 1.7", tables[-2])
+        self.assertIn(r"tcp-nio & 5.50 \textmu{}s & 14.9 \textmu{}s & 2.7", tables[-2])
         self.assertNotIn(r"\input", tables[-1])
 
     def test_a_table_has_every_selected_metric(self):
