@@ -41,7 +41,9 @@ record RecoveryAnalysis(
                             + " packets of at least " + loss.dataBytes() + " B");
         }
         final long firstHitNs = hits.get(0).timeNs();
-        final long lastHitNs = hits.get(hits.size() - 1).timeNs();
+        final long lastHitNs = loss.isReordered()
+                ? lastOvertakingNs(firstHitNs)
+                : hits.get(hits.size() - 1).timeNs();
         final int leadInCount = (int) messages.stream()
                 .filter(message -> message.intendedNs() < loss.startNs())
                 .count();
@@ -58,6 +60,15 @@ record RecoveryAnalysis(
                         delayedMessages(peak, roundTripNs, lastHitNs),
                         extraBytes(leadInCount),
                         events(leadInCount, firstHitNs)));
+    }
+
+    /** The packets that overtake are hit too: a receiver without a reorder buffer discards them. */
+    private long lastOvertakingNs(final long heldNs) {
+        return packets.stream()
+                .filter(packet -> packet.timeNs() > heldNs && packet.lengthBytes() >= loss.followingBytes())
+                .limit(loss.packets())
+                .mapToLong(LinkPacket::timeNs)
+                .reduce(heldNs, Math::max);
     }
 
     static long medianLatencyNs(final List<MessageTimes> sample) {

@@ -51,6 +51,19 @@ class RecoveryAnalysisTest {
         assertThat(recovery.delayedMessages()).isEqualTo(4);
     }
 
+    @ParameterizedTest
+    @CsvSource({"72, 2, 2", "92, 21, 21"}) // with a reorder buffer, and with go-back-N's timeout
+    void shouldCountTheDelayOfThePacketsThatOvertake(int arrivalMs, int recoveryMs, int delayed) {
+        Recovery recovery = analyse(
+                        2,
+                        PacketDisposition.HELD_BACK,
+                        i -> i < LOST ? i + 20 : i == LOST ? 72 : Math.max(i + 20, arrivalMs))
+                .orElseThrow();
+
+        assertThat(recovery.timeNs()).isEqualTo(recoveryMs * MS);
+        assertThat(recovery.delayedMessages()).isEqualTo(delayed);
+    }
+
     @Test
     void shouldReportNoRecoveryTimeOfZero() {
         assertThat(analyse(PacketDisposition.PLANTED, i -> i + 20)).isEmpty();
@@ -94,12 +107,14 @@ class RecoveryAnalysisTest {
             int lostCount, PacketDisposition ofLostPacket, IntUnaryOperator arrivalMs) {
         List<MessageTimes> messages = new ArrayList<>();
         List<LinkPacket> packets = new ArrayList<>();
+        boolean isReordered = ofLostPacket == PacketDisposition.HELD_BACK;
+        int end = LOST + (isReordered ? 1 : lostCount);
         for (int i = 0; i < 100; i++) {
             messages.add(new MessageTimes(i * MS, arrivalMs.applyAsInt(i) * MS));
-            packets.add(packet(i, 312, i >= LOST && i < LOST + lostCount ? ofLostPacket : PacketDisposition.QUEUED));
+            packets.add(packet(i, 312, i >= LOST && i < end ? ofLostPacket : PacketDisposition.QUEUED));
             packets.add(packet(i, i == 73 ? 312 : 52, PacketDisposition.QUEUED));
         }
-        PlantedLoss loss = FOOTPRINT.loss(LossPattern.BURST, lostCount, LOST * MS);
+        PlantedLoss loss = FOOTPRINT.loss(isReordered ? LossPattern.REORDER : LossPattern.BURST, lostCount, LOST * MS);
         return new RecoveryAnalysis(FOOTPRINT, loss, messages, packets).recovery();
     }
 
