@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param params the row's parameters.
  * @param remedy the changed settings, as in {@code windowBytes=1m}.
  * @param result the comparison in words.
- * @param folder the complete run, relative to the run of the row.
+ * @param folder the complete run, relative to the run of the row; empty if it was interrupted.
  */
 public record Intervention(
         String benchmark,

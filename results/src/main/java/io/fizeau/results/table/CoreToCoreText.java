@@ -7,6 +7,7 @@ import io.fizeau.results.metric.CoreToCoreSample;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
@@ -14,8 +15,10 @@ import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -30,6 +33,9 @@ final class CoreToCoreText {
 
     /** The speed of a shared host varies by less than this between the two groups of slices. */
     private static final double MIN_VALUE_RATIO = 1.25;
+
+    /** Such a factor between the states leaves only ordinary noise of a twofold range. */
+    private static final double MIN_RANGE_RATIO = 1.6;
 
     private final RunEvaluation evaluation;
 
@@ -90,23 +96,38 @@ final class CoreToCoreText {
                 final String states =
                         "core-to-core latencies, " + NumberFormats.duration(median(latenciesNs, ns -> ns <= boundaryNs))
                                 + " and " + NumberFormats.duration(median(latenciesNs, ns -> ns > boundaryNs));
-                final long count = members.stream()
-                        .filter(member -> valuesByState(member, boundaryNs).isPresent())
-                        .count();
+                final DoubleSummaryStatistics factors = members.stream()
+                        .mapToDouble(member -> slowdown(member, boundaryNs))
+                        .filter(factor -> factor >= MIN_VALUE_RATIO)
+                        .summaryStatistics();
                 if (hasRowInOneState(members, boundaryNs)) {
                     lines.add("Some rows met only one of two " + states + ": add rounds.");
-                } else if (count > 0) {
-                    lines.add("The host had two " + states + ". That changes " + NumberFormats.pluralize(count, "row")
-                            + '.');
+                } else if (factors.getCount() > 0) {
+                    lines.add(String.format(
+                            Locale.ROOT,
+                            "The host had two %s, which change %s up to %.1fx.",
+                            states,
+                            NumberFormats.pluralize(factors.getCount(), "row"),
+                            factors.getMax()));
                 }
             });
         }
         return lines;
     }
 
+    /** Returns whether the two states account for forks that differ twofold. */
+    boolean explainsRange(final ScenarioMember member) {
+        return groups.stream()
+                .filter(members -> members.contains(member))
+                .flatMapToDouble(members -> stateBoundaryNs(sortedLatenciesNs(members)).stream())
+                .anyMatch(boundaryNs -> slowdown(member, boundaryNs) >= MIN_RANGE_RATIO);
+    }
+
     /** Returns whether a row has missed a state that another row of its scenario has met. */
     private boolean hasRowInOneState(final List<ScenarioMember> members, final double boundaryNs) {
+        // The rows of a screening have no ratio, and their model counts the states as noise.
         return members.stream()
+                .filter(member -> !TuningStage.SCREENING.includes(member.key().params()))
                 .collect(Collectors.groupingBy(
                         member -> evaluation.scenario(member.key()).key(),
                         Collectors.mapping(
@@ -153,10 +174,16 @@ final class CoreToCoreText {
         final double near = medianValue(member, ns -> ns <= boundaryNs);
         final double far = medianValue(member, ns -> ns > boundaryNs);
         final Metric metric = metric(member);
-        return (metric.equals(Metrics.P50) ? far / near : near / far) >= MIN_VALUE_RATIO
+        return slowdown(member, boundaryNs) >= MIN_VALUE_RATIO
                 ? Optional.of(member.name() + ' ' + MetricValue.of(metric, near).text() + " to "
                         + MetricValue.of(metric, far).text())
                 : Optional.empty();
+    }
+
+    /** Returns by what factor a row is slower in the far state; NaN unless it has met both. */
+    private static double slowdown(final ScenarioMember member, final double boundaryNs) {
+        final double ratio = medianValue(member, ns -> ns > boundaryNs) / medianValue(member, ns -> ns <= boundaryNs);
+        return metric(member).equals(Metrics.P50) ? ratio : 1 / ratio;
     }
 
     private static double medianValue(final ScenarioMember member, final DoublePredicate isInState) {

@@ -75,6 +75,14 @@ final class Interventions {
                         List.copyOf(queue));
                 queue.remove(planned);
                 if (measured.isEmpty()) {
+                    interventions.add(new Intervention(
+                            key.benchmark(),
+                            key.params(),
+                            remedy.text(),
+                            InterventionOutcome.UNDECIDED,
+                            "no verdict (interrupted)",
+                            ""));
+                    folder.writeInterventions(interventions);
                     return false;
                 }
                 final Intervention intervention =
