@@ -1,5 +1,6 @@
 package io.fizeau.bench.protocol;
 
+import io.fizeau.bench.common.usage.HandlerWaits;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.settings.Option;
@@ -15,14 +16,15 @@ import java.time.Duration;
  *   <li>{@code bimodal:1ms/10ms}: 10 ms for a random 10% of the messages, and 1 ms for the rest.
  *   <li>{@code stall:200ms/1200ms}: responds immediately, except during the last 200 ms of every 1200 ms. </ul>
  *
- * <p>Random times are deterministic per sequence number.
+ * <p>With the prefix {@code sleep:}, the thread blocks instead, as for a database. {@code sleep:5ms} is a constant time. Random times are deterministic per sequence number.
  */
 public final class ServiceTime {
     /** No service time. */
-    public static final ServiceTime NONE = new ServiceTime(Distribution.NONE, 0, 0);
+    public static final ServiceTime NONE = new ServiceTime(Distribution.NONE, 0, 0, false);
 
     private static final String KNOWN_FORMS =
-            "none, constant:1ms, exponential:1ms, bimodal:1ms/10ms, stall:200ms/1200ms";
+            "none, constant:1ms, exponential:1ms, bimodal:1ms/10ms, stall:200ms/1200ms; or, to block instead of spinning, sleep:5ms or sleep:exponential:5ms";
+    private static final String SLEEP_PREFIX = "sleep:";
     private static final Option<Duration> DURATION_OPTION = Option.duration(
             "service",
             Duration.ofMillis(1),
@@ -44,9 +46,12 @@ public final class ServiceTime {
     private final Distribution distribution;
     private final long timeNs;
     private final long periodNs; // for a bimodal distribution, the second service time
+    private final boolean isBlocking;
     private final long startNs = System.nanoTime();
 
-    private ServiceTime(final Distribution distribution, final long timeNs, final long periodNs) {
+    private ServiceTime(
+            final Distribution distribution, final long timeNs, final long periodNs, final boolean isBlocking) {
+        this.isBlocking = isBlocking;
         this.distribution = distribution;
         this.timeNs = timeNs;
         this.periodNs = periodNs;
@@ -62,11 +67,14 @@ public final class ServiceTime {
         if (text.equals("none")) {
             return NONE;
         }
-        final int colonIndex = text.indexOf(':');
-        final String durations = text.substring(colonIndex + 1);
-        return switch (colonIndex < 0 ? "" : text.substring(0, colonIndex)) {
-            case "constant" -> new ServiceTime(Distribution.CONSTANT, parseNs(durations), 0);
-            case "exponential" -> new ServiceTime(Distribution.EXPONENTIAL, parseNs(durations), 0);
+        final boolean isBlocking = text.startsWith(SLEEP_PREFIX);
+        final String form = isBlocking ? text.substring(SLEEP_PREFIX.length()) : text;
+        final int colonIndex = form.indexOf(':');
+        final String durations = form.substring(colonIndex + 1);
+        final String omittedName = isBlocking ? "constant" : "";
+        return switch (colonIndex < 0 ? omittedName : form.substring(0, colonIndex)) {
+            case "constant" -> new ServiceTime(Distribution.CONSTANT, parseNs(durations), 0, isBlocking);
+            case "exponential" -> new ServiceTime(Distribution.EXPONENTIAL, parseNs(durations), 0, isBlocking);
             case "bimodal" -> parsePair(Distribution.BIMODAL, text, durations);
             case "stall" -> parsePair(Distribution.STALL, text, durations);
             default -> throw unknownFormError(text);
@@ -76,6 +84,11 @@ public final class ServiceTime {
     /** Returns false for {@link #NONE}, and true otherwise. */
     public boolean isEnabled() {
         return distribution != Distribution.NONE;
+    }
+
+    /** Returns whether the thread blocks for the time, instead of spinning. */
+    public boolean isBlocking() {
+        return isBlocking;
     }
 
     /** Returns the service time of a message; 0 for a stall, which depends on the clock instead. */
@@ -110,8 +123,8 @@ public final class ServiceTime {
         };
     }
 
-    /** Busy-spins for the service time of a message. */
-    void spin(final long sequence) {
+    /** Spins or blocks for the service time of a message. */
+    void serve(final long sequence) {
         final long nowNs = System.nanoTime();
         final long deadlineNs;
         if (distribution == Distribution.STALL) {
@@ -119,6 +132,10 @@ public final class ServiceTime {
             deadlineNs = periodOffsetNs < periodNs - timeNs ? nowNs : nowNs + periodNs - periodOffsetNs;
         } else {
             deadlineNs = nowNs + serviceTimeNs(sequence);
+        }
+        if (isBlocking) {
+            HandlerWaits.block(deadlineNs - nowNs);
+            return;
         }
         while (System.nanoTime() - deadlineNs < 0) {
             Thread.onSpinWait();
@@ -135,7 +152,7 @@ public final class ServiceTime {
         if (distribution == Distribution.STALL && firstNs >= secondNs) {
             throw TransportException.badRequest("service=" + text + ": a stall must be shorter than its period");
         }
-        return new ServiceTime(distribution, firstNs, secondNs);
+        return new ServiceTime(distribution, firstNs, secondNs, text.startsWith(SLEEP_PREFIX));
     }
 
     private static long parseNs(final String text) {

@@ -58,7 +58,7 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     @Param("constant")
     public String arrivals;
 
-    /** The number of connections, used round-robin; or per-size, for one connection for each size class. */
+    /** The number of connections, used in turn, or at random by Poisson arrivals; or per-size, for one connection for each size class. */
     @Param("1")
     public String connections;
 
@@ -79,7 +79,7 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     @Param("1s")
     public String deadline;
 
-    /** The server's service time: none, constant:1ms, exponential:1ms or stall:200ms/1200ms. */
+    /** The server's service time: none, constant:1ms, exponential:1ms or stall:200ms/1200ms; sleep:5ms blocks its thread. */
     @Param("none")
     public String service;
 

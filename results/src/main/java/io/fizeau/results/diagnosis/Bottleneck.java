@@ -20,6 +20,8 @@ public enum Bottleneck {
     SENDER("sender", "reduce its work per message"),
     /** The work of the receiving thread. */
     RECEIVER("receiver", "make it consume faster, or send to it more slowly"),
+    /** The time for which the receiver's handler blocks its thread. */
+    BLOCKED_RECEIVER("blocked receiver", "shorten the handler's wait, or give the connections more threads"),
     /** An HTTP server's work, or its waiting. */
     SERVER("server", "profile the server"),
     /** Fizeau's HTTP client, so the server can do more. */

@@ -85,6 +85,24 @@ final class CommonRules {
                 Bottleneck.CPU_QUOTA, "the cgroup is throttled in " + row.text(Counter.THROTTLED) + " of its periods");
     }
 
+    /** A blocked handler uses no CPU, so no other counter shows it. It is the limit by its own wait, or by the queue behind it. */
+    static Optional<Diagnosis> blockedHandler(final Evidence row) {
+        final double waitNs = row.get(Counter.HANDLER_WAIT);
+        final double dominantNs = DOMINANT_LATENCY_FRACTION * row.get(MEDIAN_LATENCY);
+        final double queued = row.load() == Load.CLOSED_LOOP ? 0 : row.get(Counter.HANDLER_QUEUED);
+        final boolean applies = row.load() == Load.SATURATING
+                ? queued >= SATURATED
+                : waitNs >= dominantNs || (queued >= 0.5 && row.sum(Counter.RTT, SCHEDULE_LAG) < dominantNs);
+        return Diagnosis.when(
+                applies,
+                Bottleneck.BLOCKED_RECEIVER,
+                "its handler blocks for " + row.text(Counter.HANDLER_WAIT) + " per message"
+                        + (queued > 0
+                                ? ", and " + row.text(Counter.HANDLER_QUEUED)
+                                        + " of the messages queue behind another on their thread"
+                                : ""));
+    }
+
     static Optional<Diagnosis> emulator(final Evidence row) {
         return Diagnosis.when(
                 row.get(RELAY_BUSY) > LinkLoad.MAX_RELAY_BUSY,

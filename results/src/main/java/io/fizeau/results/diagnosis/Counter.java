@@ -40,6 +40,10 @@ public enum Counter {
     CLIENT_THREADS_BUSY(Metrics.fraction("client:threadsBusy")),
     /** The time of the handler's thread outside empty polls, or its CPU time if it blocks. Other blocking threads count likewise. */
     SERVER_BUSY(Metrics.fraction("server:busy")),
+    /** The mean time for which the server's handler blocked for a message; absent unless the service time blocks. */
+    HANDLER_WAIT(Metrics.HANDLER_WAIT),
+    /** The fraction of the messages that were already waiting when their handler's thread ended its last wait. */
+    HANDLER_QUEUED(Metrics.fraction("server:handlerQueued")),
     /** The time in which the sending thread was runnable without a CPU, unless it had yielded to its library's threads. */
     CLIENT_RUN_QUEUE(Metrics.fraction("client:runQueue")),
     /** The same for the handler's thread. */

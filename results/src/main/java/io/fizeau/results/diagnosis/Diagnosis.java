@@ -216,6 +216,10 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         if (evidence.get(Counter.CLIENT_WINDOW) > 0) {
             return RateRules.clientWindow(evidence);
         }
+        final Optional<Diagnosis> handler = CommonRules.blockedHandler(evidence);
+        if (handler.isPresent()) {
+            return handler.get();
+        }
         if (Double.isNaN(evidence.get(Counter.CLIENT_BUSY))) {
             return new Diagnosis(Bottleneck.UNKNOWN, "no fork has the CPU time of its threads");
         }

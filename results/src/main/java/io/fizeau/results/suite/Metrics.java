@@ -81,6 +81,9 @@ public final class Metrics {
     /** Derived: the measured value divided by the model's value. */
     public static final Metric MODEL_RATIO = descriptive("model:ratio", "ratio");
 
+    /** The measured mean of a service time that blocks the server's handler. */
+    public static final Metric HANDLER_WAIT = descriptive("server:handlerWait", "ns");
+
     /** The client's CPU time per message. */
     public static final Metric CLIENT_CPU =
             lowerIsBetter("client:cpu.norm", "client CPU time", "ns/op").withKind(MetricKind.COST);

@@ -27,5 +27,11 @@ public enum UsageCounter {
     /** The busy time of the blocking threads of a transport or its library, by a {@link LibraryThreadClock}. */
     LIBRARY_BUSY_NS,
     /** The CPU time of the message thread in polls that did work; 0 unless it uses a {@link WorkTimer}. */
-    WORK_NS
+    WORK_NS,
+    /** The time in which any handler of the process was blocked by {@link HandlerWaits}. */
+    HANDLER_BLOCKED_NS,
+    /** The number of those waits. */
+    HANDLER_WAITS,
+    /** Those that directly followed another on their thread. */
+    QUEUED_HANDLER_WAITS
 }

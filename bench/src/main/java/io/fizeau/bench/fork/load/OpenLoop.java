@@ -364,7 +364,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         connections.close();
     }
 
-    /** Sends over the connections: round-robin, or by size class. */
+    /** Sends over the connections: in turn, at random, or by size class. */
     private final class ConnectionSink implements PacedSink {
         private int idlesUntilCheck = IDLES_PER_CHECK;
 
@@ -376,7 +376,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
             }
             final int count = connections.all.size();
             final OpenLoopConnection connection =
-                    count == 1 ? connections.all.get(0) : connections.all.get((int) (sequence % count));
+                    count == 1 ? connections.all.get(0) : connections.all.get(loopSettings.connectionOf(sequence));
             return connection.connection().send(requests.write(sequence, intendedNs), 0, requests.requestBytes());
         }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One connection of an open loop. Its callbacks run on the delivering thread. */
 final class OpenLoopConnection extends LoadConnection {
-    /** The index of a connection that is used round-robin. */
+    /** The index of a connection that is used round-robin, and whose tracker no other thread shares. */
     static final int ROUND_ROBIN = -1;
 
     private final int index;

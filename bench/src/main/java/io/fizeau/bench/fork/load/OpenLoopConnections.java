@@ -62,7 +62,10 @@ final class OpenLoopConnections implements AutoCloseable {
             case RECEIVER -> !settings.guarantees().ioModel().isThreadPerConnection();
             case TRANSPORT -> loopSettings.connections() == 1;
         };
-        final int trackerCount = isSingleDeliveryThread || loopSettings.isPerSize() ? 1 : loopSettings.connections();
+        final boolean isShared = loopSettings.isPerSize()
+                || loopSettings.routesAtRandom()
+                || (!isSingleDeliveryThread && loopSettings.connections() > OpenLoopSettings.MAX_TRACKERS);
+        final int trackerCount = isSingleDeliveryThread || isShared ? 1 : loopSettings.connections();
         while (trackers.size() < trackerCount) {
             trackers.add(new ResponseTracker(sender, trackerCount, loopSettings.connections()));
         }
@@ -75,7 +78,7 @@ final class OpenLoopConnections implements AutoCloseable {
                     phaseState,
                     trackers.get(i % trackerCount),
                     sizeClasses,
-                    loopSettings.isPerSize() ? i : OpenLoopConnection.ROUND_ROBIN));
+                    isShared ? i : OpenLoopConnection.ROUND_ROBIN));
         }
         LoadConnection.connectAll(
                 all,

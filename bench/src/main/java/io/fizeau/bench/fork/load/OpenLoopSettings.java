@@ -1,6 +1,7 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Guarantees;
@@ -14,23 +15,23 @@ import java.util.concurrent.TimeUnit;
  *     phase.
  * @param connections the number of connections.
  * @param responseThread the thread that receives the responses.
- * @param isPerSize whether each size class of the workload has its own connection; otherwise they are used round-robin.
+ * @param isPerSize whether each size class of the workload has its own connection; otherwise see {@link #connectionOf}.
  */
 public record OpenLoopSettings(
         Arrivals arrivals, long deadlineNs, int connections, ResponseThread responseThread, boolean isPerSize) {
     /** The maximum number of connections. */
     public static final int MAX_CONNECTIONS = 10_000;
 
-    /**
-     * The maximum number of connections if each connection has its own delivering thread. The recorders of each thread
-     * take a few megabytes.
-     */
-    public static final int MAX_RECEIVER_THREADS = 64;
+    /** The most delivering threads that each get their own recorders, which take a few megabytes. More threads share them. */
+    static final int MAX_TRACKERS = 64;
+
+    /** Keeps the choice of a connection independent of the service time and the size, which also follow from the sequence. */
+    private static final long ROUTING_SALT = 0x5851f42d4c957f2dL;
 
     private static final long MIN_DEADLINE_NS = TimeUnit.MICROSECONDS.toNanos(1);
     private static final long MAX_DEADLINE_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Creates settings whose connections are used round-robin. */
+    /** Creates settings whose connections carry messages of any size. */
     public OpenLoopSettings(
             final Arrivals arrivals,
             final long deadlineNs,
@@ -45,13 +46,19 @@ public record OpenLoopSettings(
             throw TransportException.badRequest(
                     "deadline=" + deadlineNs + "ns must be from 1us to 60s: after it a message counts as late");
         }
-        final int maxConnections = responseThread == ResponseThread.SENDER ? MAX_CONNECTIONS : MAX_RECEIVER_THREADS;
-        if (connections < 1 || connections > maxConnections) {
-            throw TransportException.badRequest("connections=" + connections + " must be from 1 to " + maxConnections
-                    + (responseThread == ResponseThread.SENDER
-                            ? ""
-                            : " unless the sending thread receives the responses"));
+        if (connections < 1 || connections > MAX_CONNECTIONS) {
+            throw TransportException.badRequest("connections=" + connections + " must be from 1 to " + MAX_CONNECTIONS);
         }
+    }
+
+    /** Returns whether each message takes a random connection. Poisson arrivals in turn would reach each at almost equal intervals. */
+    boolean routesAtRandom() {
+        return connections > 1 && !isPerSize && arrivals.pattern() == ArrivalPattern.POISSON;
+    }
+
+    /** Returns the index of a message's connection, unless each size class has its own. */
+    int connectionOf(final long sequence) {
+        return Math.floorMod(routesAtRandom() ? SplitMix64.mix(sequence ^ ROUTING_SALT) : sequence, connections);
     }
 
     /**

@@ -6,6 +6,8 @@ import io.fizeau.core.settings.IdleMode;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.IoModel;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +32,24 @@ class OpenLoopSettingsTest {
         assertThat(settings(delivery).idleMode(perConnection, POLLED_PER_CONNECTION))
                 .as("its receivers block")
                 .isEqualTo(IdleMode.YIELD);
+    }
+
+    /** Only then are the arrivals at each connection a Poisson process. The same connection follows with a probability of 1 in 16. */
+    @Test
+    void shouldSpreadPoissonArrivalsAtRandom() {
+        OpenLoopSettings poisson =
+                new OpenLoopSettings(Arrivals.parse("poisson", 1_000, 1), 1_000_000, 16, ResponseThread.RECEIVER);
+
+        assertThat(LongStream.range(0, 16_000)
+                        .filter(i -> poisson.connectionOf(i) == poisson.connectionOf(i + 1))
+                        .count())
+                .isBetween(900L, 1_100L);
+        assertThat(LongStream.range(0, 16_000)
+                        .filter(i -> poisson.connectionOf(i) == 3)
+                        .count())
+                .isBetween(900L, 1_100L);
+        assertThat(LongStream.range(0, 7).mapToInt(settings(ResponseThread.SENDER)::connectionOf))
+                .containsExactly(0, 1, 2, 3, 4, 0, 1);
     }
 
     private static OpenLoopSettings settings(final ResponseThread delivery) {

@@ -57,6 +57,10 @@ record LoadBalancingSettings(
                             + ": the queues grow without bound; choose a load below "
                             + NumberFormats.significant(capacity));
         }
+        if (serviceTime.isBlocking()) {
+            throw TransportException.badRequest(
+                    "a simulated server has no thread that could block: remove sleep: from service");
+        }
         if (serviceTime.meanNs() == 0) {
             throw TransportException.badRequest("a server without a service time has no load: set a service time");
         }

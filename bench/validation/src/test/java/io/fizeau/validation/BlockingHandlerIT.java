@@ -1,0 +1,45 @@
+package io.fizeau.validation;
+
+import static io.fizeau.validation.KnownAnswerRun.metric;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.suite.Metrics;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A handler that sleeps, against the M/D/1 queue of each thread: a mean latency of S + rho S / (2 (1 - rho)). */
+class BlockingHandlerIT extends KnownAnswers {
+    private static final String SLEEP = " -p service=sleep:5ms -p arrivals=poisson -p connections=";
+    private static final double SLEEP_NS = 5e6;
+
+    @ParameterizedTest
+    @CsvSource({"tcp-nio, 16, 1, 100", "tcp-blocking, 16, 16, 1600", "tcp-blocking, 1000, 1000, 2000"})
+    void shouldQueueAtEachThread(final String transport, final int connections, final int threads, final int rate)
+            throws Exception {
+        verify(() -> {
+            final KnownAnswerRun run = runOnce(
+                    openLoop(transport, rate),
+                    times(Duration.ofSeconds(3), Duration.ofSeconds(threads == 1 ? 30 : 8)) + SLEEP + connections);
+            final ForkResult fork = run.onlyFork();
+            final double serviceNs = metric(fork, Metrics.HANDLER_WAIT.id());
+            final double load = rate * serviceNs / 1e9 / threads;
+            assertThat(Diagnosis.of(run.onlyRow(), Metrics.P50).orElseThrow().bottleneck())
+                    .isEqualTo(Bottleneck.BLOCKED_RECEIVER);
+            return List.of(
+                    Expectation.between(5, 5.5, 0, "ms")
+                            .withSensitivity(StallSensitivity.PROPORTIONAL)
+                            .evaluate("sleep", serviceNs / 1e6, ""),
+                    Expectation.withinPercent((serviceNs + load * serviceNs / (2 * (1 - load))) / 1e6, 8, "ms")
+                            .withSensitivity(StallSensitivity.PROPORTIONAL)
+                            .evaluate("mean latency", metric(fork, "response") / 1e6, "load " + load),
+                    // An event loop spins while it has no message, which is the rest of its time.
+                    Expectation.between(0, threads == 1 ? 1.1 * (1 - load) * 1e3 / rate : SLEEP_NS / 1e7, 0, "ms")
+                            .evaluate("server CPU per message", metric(fork, Metrics.SERVER_CPU.id()) / 1e6, ""));
+        });
+    }
+}

@@ -1,0 +1,7 @@
+# A handler waits 5 ms for a database. An event loop, or a thread for each connection?
+# With JDK 21 or newer, add tcp-blocking?threads=virtual.
+suites: openloop
+transports: [tcp-blocking, tcp-nio]
+rates: 150
+arrivals: poisson
+jmh: -p service=sleep:5ms -p connections=16,1000
