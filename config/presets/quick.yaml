@@ -15,6 +15,7 @@ perSuite:
     transports: *transports
     sizes: 32
     jmh: -r 2s -p sends=batched # host stalls affect mean throughput more than median latency
+  coldstart: {rounds: 4, jmh: -wi 0 -r 100ms} # it measures before JMH's first iteration
   security:
     rounds: 4
     warmup: 4s # most of the JDK's TLS code is not yet compiled after one second

@@ -29,7 +29,7 @@ Run = Union[str, os.PathLike]
 _KEY = ["run", "row"]
 _TABLES = [
     *("comparisons", "findings", "forks", "histograms", "iterations", "pauses", "percentiles", "timelines"),
-    *("brackets", "variants"),
+    *("brackets", "effects", "variants"),
 ]
 _FORMULA = re.compile(r"'+\s*(=|[-+@].*[(|!])", re.DOTALL)
 # The export repeats these columns of a row in other tables. Here the parameters replace them.
@@ -37,14 +37,14 @@ _REPEATED = ["benchmark", "variant", "transport", "message_bytes", "rate", "impa
 _LEADING = ["run", "side", "suite", "benchmark", "name"]
 _TRAILING = [
     *("title", "mode", "jdk", "jvm_args", "wait_strategy", *_plot.LINK_COLUMNS),
-    *("limited_by", "reasons", "lead_metric", "colour", "started_at", "row"),
+    *("limited_by", "choice", "reasons", "lead_metric", "colour", "started_at", "row"),
 ]
 _VALUES = ["metric", "value", "low", "high", "unit", "valid", "uncertain", "lower_bound"]
 _DETAILS = ["interval", "min", "max", "forks", "jmh_score", "jmh_error", "better", "label", "text"]
 # A name such as 1 or true must stay text, and a column without any value must keep its type.
 _TEXT_COLUMNS = """run side label jdk commit location name title scenario suite benchmark benchmark_full mode jvm_args
     parameter text unit metric metric_label lead_metric result baseline baseline_run value_text outcome interval reasons
-    description latency kind variant transport impair limited_by wait_strategy""".split()
+    description latency kind variant transport impair limited_by wait_strategy choice reference condition""".split()
 
 
 def load(*runs: Run | Iterable[Run], **sides: Run | Iterable[Run]) -> Results:
@@ -131,7 +131,8 @@ class _Export:
 
     def table(self, name: str) -> pd.DataFrame:
         if name not in self._tables:
-            self._tables[name] = _read_csv(self.directory / f"{name}.csv")
+            types = {"value": str} if name == "effects" else {}
+            self._tables[name] = _read_csv(self.directory / f"{name}.csv", **types)
         return self._tables[name]
 
     def _parameters(self) -> pd.DataFrame:
@@ -227,7 +228,7 @@ class Results:
 
         Args:
             name: ``forks``, ``iterations``, ``histograms``, ``percentiles``, ``timelines``, ``pauses``,
-                ``comparisons``, ``findings``, ``brackets`` or ``variants``; see ``docs/reference/store.md``.
+                ``comparisons``, ``effects``, ``findings``, ``brackets`` or ``variants``; see ``docs/reference/store.md``.
 
         Raises:
             ValueError: if the name is unknown.

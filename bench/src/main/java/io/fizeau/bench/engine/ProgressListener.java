@@ -53,6 +53,9 @@ public interface ProgressListener extends AutoCloseable {
     /** Reports that a suite has all its rounds, and that the next one starts with its first. */
     default void onSuiteEnd(final Supplier<Optional<Run>> results) {}
 
+    /** Reports that all rounds are finished, and that those of other rows follow. */
+    default void onNextSchedule(final Schedule schedule) {}
+
     /** Stops the display. Idempotent. */
     @Override
     default void close() {}

@@ -11,6 +11,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The forks that the engine runs, and their order. Immutable.
@@ -49,6 +51,25 @@ public record Schedule(
     /** Returns the rows of all scenarios. */
     public List<PlannedRow> rows() {
         return scenarios.stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns the schedule of some rows, with as many rounds as they need. */
+    public Schedule only(final Predicate<PlannedRow> isIncluded) {
+        final List<List<PlannedRow>> kept = scenarios.stream()
+                .map(scenario -> scenario.stream().filter(isIncluded).toList())
+                .filter(scenario -> !scenario.isEmpty())
+                .toList();
+        return new Schedule(
+                kept,
+                kept.stream()
+                        .mapToInt(scenario -> scenario.get(0).rounds())
+                        .max()
+                        .orElse(0),
+                seed,
+                forkTimes,
+                slicedRows.stream().filter(isIncluded).collect(Collectors.toSet()),
+                controlledRows.stream().filter(isIncluded).collect(Collectors.toSet()),
+                unslicedReasons);
     }
 
     /** Returns the number of forks in all rounds. */

@@ -14,6 +14,7 @@ import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.common.usage.WorkTimer;
 import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
+import io.fizeau.bench.protocol.HarnessClasses;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.PortRange;
@@ -101,6 +102,7 @@ public final class ServerThread implements BenchmarkServer {
     private volatile StallDetector stallDetector = StallDetector.DISABLED; // written by the poller
     private volatile int pollsPerNodePoll = POLLS_PER_NODE_POLL; // written by the controlling thread
     private volatile boolean isSleeping; // written by the controlling thread
+    private volatile boolean awaitsClient; // written by the controlling thread
     private volatile String firstError = "";
     private volatile boolean isRunning = true;
     private volatile boolean isDraining;
@@ -224,7 +226,12 @@ public final class ServerThread implements BenchmarkServer {
 
     @Override
     public void setPollMode(final PollMode mode) {
-        pollsPerNodePoll = mode == PollMode.MEASUREMENT ? POLLS_PER_NODE_POLL : WARM_UP_POLLS_PER_NODE_POLL;
+        if (mode == PollMode.COLD_START) {
+            HarnessClasses.load();
+        }
+        awaitsClient = mode == PollMode.COLD_START;
+        pollsPerNodePoll =
+                mode == PollMode.MEASUREMENT || awaitsClient ? POLLS_PER_NODE_POLL : WARM_UP_POLLS_PER_NODE_POLL;
         isSleeping = mode == PollMode.SLEEP;
         stallDetector.setWarmingUp(mode == PollMode.WARM_UP);
     }
@@ -373,7 +380,7 @@ public final class ServerThread implements BenchmarkServer {
                     }
                     isDrained = echoHandler.shutdownOutput();
                 }
-                final boolean hasClients = workCount > 0 || echoHandler.openCount() > 0;
+                final boolean hasClients = workCount > 0 || echoHandler.openCount() > 0 || awaitsClient;
                 if (hasClients) {
                     idleDetector.reset();
                 }

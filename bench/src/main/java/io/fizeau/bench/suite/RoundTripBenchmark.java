@@ -43,7 +43,7 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     @Param(Workload.RANDOM_PAYLOAD)
     public String payload;
 
-    /** The server's service time: none, constant:1ms, exponential:1ms or stall:200ms/1200ms. */
+    /** The server's service time: none, constant:1ms, exponential:1ms or stall:200ms/1200ms; sleep:5ms blocks its thread. */
     @Param("none")
     public String service;
 

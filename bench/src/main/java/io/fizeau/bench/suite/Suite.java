@@ -75,6 +75,11 @@ public class Suite {
         return Optional.empty();
     }
 
+    /** Returns whether the start of a fork is measured. It then gets no class data archive of Fizeau's, which users' JVMs lack. */
+    public boolean measuresColdJvm() {
+        return false;
+    }
+
     /** Returns whether the server only has to echo, so that the suite can measure a client-only transport. */
     public boolean needsOnlyEcho() {
         return false;

@@ -75,6 +75,7 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.of(Metrics.MAX),
                             SuiteColumn.of(Metrics.MEASURED_TIME),
                             SuiteColumn.of("lag", Metrics.SCHEDULE_LAG),
+                            SuiteColumn.of("handler", Metrics.HANDLER_WAIT),
                             SuiteColumn.of(Metrics.MISSING),
                             RETRANSMISSIONS,
                             ANSWERED_NAKS)
@@ -154,13 +155,22 @@ public final class TransportSuites implements SuiteProvider {
     @Override
     public Map<String, String> summaries() {
         return Map.of(
-                "roundtrip", "round-trip time with one message in flight",
-                "openloop", "latency at a fixed rate, free of coordinated omission",
-                "throughput", "one-way messages per second, and the goodput over a link",
-                "security", "latency and throughput with TLS or checksums",
-                "recovery", "time to recover one lost packet",
-                "competing", "goodput that is left for a TCP flow on the same bottleneck",
-                "blackout", "time until the backlog of an outage has arrived");
+                "roundtrip",
+                "round-trip time with one message in flight",
+                "openloop",
+                "latency at a fixed rate, free of coordinated omission",
+                "throughput",
+                "one-way messages per second, and the goodput over a link",
+                "security",
+                "latency and throughput with TLS or checksums",
+                "coldstart",
+                "the first messages of a new JVM, and the first after a pause",
+                "recovery",
+                "time to recover one lost packet",
+                "competing",
+                "goodput that is left for a TCP flow on the same bottleneck",
+                "blackout",
+                "time until the backlog of an outage has arrived");
     }
 
     @Override
@@ -172,6 +182,7 @@ public final class TransportSuites implements SuiteProvider {
                 RECOVERY,
                 new CompetingSuite(),
                 new BlackoutSuite(),
+                new ColdStartSuite(),
                 SECURE_ROUND_TRIP,
                 SECURE_ONE_WAY);
     }

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Puts a comparison into words, such as {@code 7% slower (2-13%)} or {@code 37x faster (34-40)}. Stateless. */
-final class OutcomeText {
+public final class OutcomeText {
     /** The factor from which a change is a multiple instead of a percentage of the baseline. */
     private static final double MIN_FACTOR = 1.5;
 
@@ -31,13 +31,7 @@ final class OutcomeText {
         return switch (comparison.verdict()) {
             case PENDING -> comparison.changeInWords() + " (" + comparison.verdictText() + ')';
             case BETTER, WORSE, CHANGED -> change(metric, comparison.reportedRatio()) + " (" + range(interval) + ')';
-            case EQUIVALENT ->
-                "same (within "
-                        + BigDecimal.valueOf(100 * metric.threshold())
-                                .round(new MathContext(4))
-                                .stripTrailingZeros()
-                                .toPlainString()
-                        + "%)";
+            case EQUIVALENT -> equivalence(metric);
             case INCONCLUSIVE -> {
                 if (interval.isSignificant() || interval.isWithin(metric.threshold())) {
                     yield "unclear (a value is uncertain)";
@@ -60,8 +54,33 @@ final class OutcomeText {
         };
     }
 
+    /** Returns the outcome of a ratio whose interval excludes 1. */
+    public static String difference(final Metric metric, final RatioEstimate ratio) {
+        return change(metric, ratio.ratio()) + " (" + range(ratio) + ')';
+    }
+
+    /** Returns the outcome of a ratio whose interval lies within the metric's threshold. */
+    public static String equivalence(final Metric metric) {
+        return "same (within "
+                + BigDecimal.valueOf(100 * metric.threshold())
+                        .round(new MathContext(4))
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + "%)";
+    }
+
+    /** Returns a confidence level, such as {@code 95%}, given 1 minus that level. */
+    public static String level(final double alpha) {
+        // Rounding must not overstate the level.
+        final BigDecimal percent = BigDecimal.valueOf(alpha)
+                .movePointRight(2)
+                .round(new MathContext(9))
+                .round(new MathContext(2, RoundingMode.UP));
+        return BigDecimal.valueOf(100).subtract(percent).stripTrailingZeros().toPlainString() + '%';
+    }
+
     /** Returns a ratio in words, without its interval. */
-    static String change(final Metric metric, final double ratio) {
+    public static String change(final Metric metric, final double ratio) {
         return amount(ratio) + ' ' + word(metric, ratio);
     }
 

@@ -14,6 +14,8 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SpecLabels;
+import io.fizeau.results.run.SpecOptions;
+import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.DefaultBaseline;
@@ -220,6 +222,7 @@ final class ScenarioGrouper {
         titleParameters.addAll(RowNames.differingParams(
                 groups.keySet().stream().map(RowKey::params).toList()));
         titleParameters.addAll(plan.selectedParams());
+        titleParameters.add(TuningStage.PARAMETER);
         if (groups.keySet().stream().anyMatch(key -> key.number(JarRows.THREADS) > 1)) {
             titleParameters.add(JarRows.THREADS);
         }
@@ -262,6 +265,7 @@ final class ScenarioGrouper {
                         + ' '
                         + WorkloadLabel.rateUnit(key.params());
             case IMPAIR_PARAM -> "link " + value;
+            case TuningStage.PARAMETER -> run.isTuning() ? value : name + '=' + value;
             case SuiteDescriptor.TRANSPORT -> run.transportName(value);
             default -> JarRows.declaredName(name) + '=' + value;
         };
@@ -318,8 +322,13 @@ final class ScenarioGrouper {
 
     /** Returns the row's baseline, or empty if it has none or is itself the baseline. */
     private Optional<Row> baseline(final SuiteDescriptor suite, final Row row, final List<Row> scenario) {
-        if (comparedValue(suite, row).isEmpty()) {
+        if (comparedValue(suite, row).isEmpty()
+                || TuningStage.SCREENING.includes(row.key().params())) {
             return Optional.empty();
+        }
+        final Optional<Row> untuned = selectedBaseline.isEmpty() ? untuned(row, scenario) : Optional.empty();
+        if (untuned.isPresent()) {
+            return untuned;
         }
         final List<Row> plainRows =
                 scenario.stream().filter(other -> !showsEffect(suite, other)).toList();
@@ -349,6 +358,18 @@ final class ScenarioGrouper {
                                 name -> other.key().param(name).equals(row.key().param(name))))
                 .findFirst()
                 .or(() -> candidates.stream().findFirst());
+    }
+
+    /** Returns the row from whose spec a finalist of a tuning was derived. */
+    private static Optional<Row> untuned(final Row row, final List<Row> scenario) {
+        final SpecOptions spec = SpecOptions.parse(row.key().transport());
+        return scenario.stream()
+                .filter(other -> TuningStage.CONFIRMATION.includes(other.key().params()))
+                .filter(other -> LinkParameter.TCP_SETTINGS.stream()
+                        .allMatch(
+                                name -> other.key().param(name).equals(row.key().param(name))))
+                .filter(other -> spec.refines(SpecOptions.parse(other.key().transport())))
+                .max(Comparator.comparingInt(other -> other.key().transport().length()));
     }
 
     /** Returns whether a row is compared with the same row without its qualifiers. */

@@ -107,7 +107,7 @@ public enum Verdict {
     }
 
     /** Returns the result of the test. Equivalence has priority, because a significant difference may be negligible. */
-    static Verdict of(final RatioEstimate ratio, final MetricDirection direction, final double threshold) {
+    public static Verdict of(final RatioEstimate ratio, final MetricDirection direction, final double threshold) {
 
         if (ratio.isWithin(threshold)) {
             return EQUIVALENT;

@@ -26,7 +26,8 @@ public final class StoreMigration {
             new Version(8, SINCE_5 + " metrics", StoreMigration::from8),
             new Version(9, SINCE_5 + " metrics", StoreMigration::from9),
             new Version(10, SINCE_10, StoreMigration::from10),
-            new Version(11, SINCE_10, StoreMigration::from11));
+            new Version(11, SINCE_10, StoreMigration::from11),
+            new Version(12, SINCE_10, tables -> {}));
 
     private static final Renames WAIT_STRATEGIES = new Renames("""
             ^spinning$ spin

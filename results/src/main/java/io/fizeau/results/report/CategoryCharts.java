@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The forms of a {@link SuiteChart} that have a category per row name. Not thread-safe, like its palette. */
+/** The forms of a {@link SuiteChart} that have categories. Not thread-safe, like its palette. */
 final class CategoryCharts {
     /** The fraction of a category that its marks share. The rest separates it from the next. */
     private static final double WIDTH = 0.8;
@@ -67,6 +67,33 @@ final class CategoryCharts {
                 List.copyOf(categories.keySet()),
                 series,
                 chart.linear() ? AxisScale.LINEAR : AxisScale.fitting(series));
+    }
+
+    /** Returns a line for each row, whose categories are the metrics. */
+    Chart lines(final SuiteChart chart, final String title, final Scenario scenario) {
+        final List<ChartMetric> metrics = chart.metrics().stream()
+                .filter(metric -> scenario.members().stream()
+                        .anyMatch(member -> value(member, metric).isPresent()))
+                .toList();
+        final List<ChartSeries> series = scenario.members().stream()
+                .map(member -> new ChartSeries(
+                        member.name(),
+                        palette.colour(member.name()),
+                        SeriesKind.MEASURED,
+                        IntStream.range(0, metrics.size())
+                                .mapToObj(x -> ChartPoint.of(
+                                        x, evaluation, member, metrics.get(x).metric()))
+                                .toList()))
+                .toList();
+        return new Chart(
+                chart.name(),
+                title,
+                Document.joinNonEmpty(
+                        " ", chart.description(), "Point: the value in the table; band: min to max over forks."),
+                new ChartAxis("", AxisUnit.NUMBER, AxisScale.NAMES),
+                ChartAxis.of(chart, AxisScale.fitting(series)),
+                metrics.stream().map(ChartMetric::label).toList(),
+                series);
     }
 
     /** Returns a bar for each row and metric, with its value. A row's last bar also notes the values that it lacks. */

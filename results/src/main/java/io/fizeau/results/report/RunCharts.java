@@ -26,6 +26,7 @@ public final class RunCharts {
     private RunCharts(final RunEvaluation evaluation, final Palette palette, final List<Row> rows) {
         final Run run = evaluation.run();
         summary.add(ScoreCharts.of(evaluation, palette));
+        summary.add(0, ChartSection.of("effects", "Effects", EffectCharts.of(evaluation, palette)));
         if (run.hasManifest() && run.manifest().sweep().isEmpty()) {
             summary.add(new ChartSection(
                     "ratios", "Forks and ratios", RatioCharts.INTRODUCTION, ofSuites(evaluation, palette)));

@@ -94,6 +94,7 @@ final class SuiteCharts {
         final Stream<List<Scenario>> groups =
                 chart.parameter().isEmpty() ? scenarios.stream().map(List::of) : groupBy(scenarios, title).stream();
         return groups.filter(group -> chart.metrics().stream()
+                        .limit(chart.form() == ChartForm.LINES ? 1 : SuiteChart.MAX_METRICS)
                         .allMatch(each -> members(group)
                                 .anyMatch(member ->
                                         evaluation.value(member, each.metric()).isPresent())))
@@ -117,6 +118,7 @@ final class SuiteCharts {
                         ? trends.chart(chart, title, group)
                         : Optional.of(categories.points(chart, title + '.', group));
             }
+            case LINES -> Optional.of(categories.lines(chart, fullTitle, first));
             case BARS -> Optional.of(categories.bars(chart, fullTitle, first));
             case STACKED_BARS -> Optional.of(categories.stackedBars(chart, fullTitle, first));
             case EVENT -> Optional.of(events.chart(chart, fullTitle, first));

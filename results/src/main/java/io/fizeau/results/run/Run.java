@@ -51,7 +51,7 @@ public record Run(
 
     /**
      * Returns a filter for the forks of the first rounds. The default run finishes one suite before the next starts at round 0,
-     * so all forks of the earlier suites pass.
+     * so all forks of the earlier suites pass. So do those of a finished screening.
      */
     public Predicate<ForkEntry> inFirstRounds(final int count) {
         final List<ForkEntry> forks = manifest.forks();
@@ -61,7 +61,16 @@ public record Run(
                         .filter(i -> forks.get(i).round() < forks.get(i - 1).round())
                         .map(i -> forks.get(i).index())
                         .reduce(0, Math::max);
-        return fork -> fork.index() < firstIndex || fork.round() < count;
+        final boolean isScreened = forks.stream()
+                .anyMatch(fork -> TuningStage.CONFIRMATION.includes(fork.key().params()));
+        return fork -> fork.index() < firstIndex
+                || fork.round() < count
+                || (isScreened && TuningStage.SCREENING.includes(fork.key().params()));
+    }
+
+    /** Returns whether the run tunes the options of a transport. */
+    public boolean isTuning() {
+        return hasManifest && manifest.comparison().order().containsKey(TuningStage.PARAMETER) && !manifest.isJarRun();
     }
 
     /** Returns the name of the run folder or file. */

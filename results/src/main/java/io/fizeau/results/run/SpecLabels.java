@@ -15,15 +15,19 @@ import java.util.stream.Stream;
  *
  * <p>A label omits the options that describe the server. If the rest is long for any spec of a transport, all its labels
  * abbreviate their options, as in {@code aeron-udp(window=128k,cubic)}, or else omit them, as in {@code aeron-udp(...)}.
- * Specs that would share a label are numbered.
+ * The specs of a grid then keep the values in which they differ, as in {@code aeron-udp(1408,spin,1m)}. Specs that would share a label
+ * are numbered.
  */
 public final class SpecLabels {
     private static final int MAX_SPEC_LENGTH = 26;
     private static final int MAX_LABEL_LENGTH = 30;
+    private static final int MAX_GRID_LABEL_LENGTH = 44;
+    private static final String OMITTED = "(...)";
     private static final Pattern OPTIONS = Pattern.compile("\\?([^+]*)");
 
     private final DeclaredServerOptions serverOptions;
     private final Map<String, String> labelsBySpec = new LinkedHashMap<>();
+    private final Map<String, String> gridLegendsBySpec = new HashMap<>();
 
     /** Labels the specs that appear together, given in the order of the plan. */
     public SpecLabels(final DeclaredServerOptions serverOptions, final List<String> specs) {
@@ -37,11 +41,51 @@ public final class SpecLabels {
             labelsBySpec.put(
                     spec, longTransports.contains(TransportParameter.parse(spec).name()) ? abbreviate(client) : client);
         }
+        specs.stream()
+                .collect(Collectors.groupingBy(
+                        spec -> SpecOptions.parse(serverOptions.client(spec)).shape()))
+                .values()
+                .forEach(this::labelGrid);
         final Map<String, Long> counts =
                 labelsBySpec.values().stream().collect(Collectors.groupingBy(label -> label, Collectors.counting()));
         final Map<String, Integer> numbers = new HashMap<>();
         labelsBySpec.replaceAll((spec, label) ->
                 counts.getOrDefault(label, 0L) > 1 ? label + " #" + numbers.merge(label, 1, Integer::sum) : label);
+    }
+
+    private void labelGrid(final List<String> specs) {
+        final List<SpecOptions> grid = specs.stream()
+                .map(serverOptions::client)
+                .map(SpecOptions::parse)
+                .toList();
+        final SpecOptions first = grid.get(0);
+        final List<String> names = first.values().keySet().stream()
+                .filter(name -> grid.stream()
+                                .map(each -> each.values().get(name))
+                                .distinct()
+                                .count()
+                        > 1)
+                .toList();
+        if (names.isEmpty() || specs.stream().noneMatch(spec -> label(spec).contains(OMITTED))) {
+            return;
+        }
+        final String stack = String.join("+", first.stack());
+        final String shared = first.values().entrySet().stream()
+                .filter(option -> !names.contains(option.getKey()))
+                .map(option -> option.getKey() + '=' + option.getValue())
+                .collect(Collectors.joining(", "));
+        final List<String> labels = grid.stream()
+                .map(each -> names.stream().map(each.values()::get).collect(Collectors.joining(",", stack + '(', ")")))
+                .toList();
+        if (labels.stream().allMatch(label -> label.length() <= MAX_GRID_LABEL_LENGTH)) {
+            for (int i = 0; i < specs.size(); i++) {
+                labelsBySpec.put(specs.get(i), labels.get(i));
+                gridLegendsBySpec.put(
+                        specs.get(i),
+                        stack + OMITTED + " has the values of " + String.join(", ", names)
+                                + (shared.isEmpty() ? "" : "; all have " + shared));
+            }
+        }
     }
 
     /** Returns the labels of a run. */
@@ -66,7 +110,8 @@ public final class SpecLabels {
     public List<String> legend() {
         return labelsBySpec.keySet().stream()
                 .filter(spec -> !label(spec).equals(expanded(spec)))
-                .map(spec -> label(spec) + ": " + expanded(spec))
+                .map(spec -> gridLegendsBySpec.getOrDefault(spec, label(spec) + ": " + expanded(spec)))
+                .distinct()
                 .toList();
     }
 
@@ -86,7 +131,7 @@ public final class SpecLabels {
                                 .collect(Collectors.joining(",", "(", ")"))));
         return label.length() <= MAX_LABEL_LENGTH
                 ? label
-                : OPTIONS.matcher(spec).replaceAll("(...)");
+                : OPTIONS.matcher(spec).replaceAll(OMITTED);
     }
 
     /** A choice is clear from its value, and a flag from its name. Any other value keeps the first word of its name. */

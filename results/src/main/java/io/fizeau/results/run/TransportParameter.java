@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,14 +14,10 @@ import java.util.TreeMap;
 public record TransportParameter(String name, Map<String, String> options, String topLayer) {
     /** Parses a spec. It never fails, because the spec of a received run can be any text. */
     public static TransportParameter parse(final String spec) {
-        final String[] parts = spec.split("\\+", -1);
-        final String[] nameAndOptions = parts[0].split("[?&]", -1);
-        final Map<String, String> options = new TreeMap<>();
-        for (int i = 1; i < nameAndOptions.length; i++) {
-            final String[] option = nameAndOptions[i].split("=", 2);
-            options.put(option[0], option.length > 1 ? Variant.readable(option[1]) : "");
-        }
-        final String topLayer = parts.length > 1 ? parts[parts.length - 1].split("\\?", -1)[0] : "";
-        return new TransportParameter(nameAndOptions[0], options, topLayer);
+        final List<String> stack = SpecOptions.parse(spec).stack();
+        return new TransportParameter(
+                stack.get(0),
+                new TreeMap<>(SpecOptions.parse(spec.split("\\+", 2)[0]).values()),
+                stack.size() > 1 ? stack.get(stack.size() - 1) : "");
     }
 }

@@ -85,23 +85,39 @@ public record RatioEstimate(
             final double[] x, final double[] y, final double[] pairedX, final double[] pairedY) {
         final int pairs = pairedX.length;
         final double meanLog = mean(y) - mean(x);
-        final double ratio = Math.exp(meanLog);
         if (x.length < 2 || y.length < 2) {
-            return withoutInterval(pairs, x.length, y.length, ratio);
+            return withoutInterval(pairs, x.length, y.length, Math.exp(meanLog));
         }
         final double error = Math.sqrt(squaredStandardError(x, y, pairedX, pairedY));
+        return ofLogs(
+                pairs,
+                x.length,
+                y.length,
+                meanLog,
+                error,
+                error < EPSILON ? x.length - 1 : degreesOfFreedom(x, y, pairs));
+    }
+
+    /** Returns the estimate for a difference of logarithms that has Student's distribution. */
+    static RatioEstimate ofLogs(
+            final int pairs,
+            final int baseCount,
+            final int candidateCount,
+            final double meanLog,
+            final double error,
+            final double df) {
+        final double ratio = Math.exp(meanLog);
         if (error < EPSILON) {
             // The t statistic would divide by zero. Use its limit: p is 1 for equal means and 0 otherwise.
             final double p = Math.abs(meanLog) < EPSILON ? 1 : 0;
-            return new RatioEstimate(pairs, x.length, y.length, ratio, ratio, ratio, p, 0, x.length - 1);
+            return new RatioEstimate(pairs, baseCount, candidateCount, ratio, ratio, ratio, p, 0, df);
         }
-        final double df = degreesOfFreedom(x, y, pairs);
         final TDistribution t = TDistribution.of(df);
         final double margin = t.inverseSurvivalProbability((1 - CONFIDENCE) / 2) * error;
         return new RatioEstimate(
                 pairs,
-                x.length,
-                y.length,
+                baseCount,
+                candidateCount,
                 ratio,
                 Math.exp(meanLog - margin),
                 Math.exp(meanLog + margin),

@@ -71,7 +71,7 @@ final class PartFiles {
             case ITERATIONS -> " ORDER BY run, row, result, fork, iteration";
             case CHARTS -> " ORDER BY run, chart";
             case ROWS, PARAMETERS, FINDINGS, COMPARISONS -> " ORDER BY run, row";
-            case RUNS, VARIANTS, BRACKETS -> " ORDER BY run";
+            case RUNS, VARIANTS, EFFECTS, BRACKETS -> " ORDER BY run";
         };
     }
 

@@ -7,6 +7,10 @@ import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.document.ParsedNumber;
+import io.fizeau.results.grid.Contrast;
+import io.fizeau.results.grid.Effect;
+import io.fizeau.results.grid.ParameterGrid;
+import io.fizeau.results.grid.TuningChoice;
 import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.JmhScore;
 import io.fizeau.results.metric.MetricValue;
@@ -58,6 +62,7 @@ final class RunRecords {
     private final RunEvaluation evaluation;
     private final String runName;
     private final Palette palette;
+    private final List<TuningChoice> choices;
     private final RecordSink sink;
     private final List<String> problems = new ArrayList<>();
 
@@ -66,6 +71,7 @@ final class RunRecords {
         this.evaluation = RunEvaluation.of(run);
         this.runName = runName;
         this.sink = sink;
+        this.choices = TuningChoice.allOf(evaluation);
         this.palette = new Palette(List.of(evaluation));
     }
 
@@ -80,6 +86,7 @@ final class RunRecords {
             scenario.members().forEach(member -> records.addRow(scenario, member));
         }
         records.addCharts();
+        ParameterGrid.allOf(records.evaluation).forEach(records::addEffects);
         run.manifest().sweep().ifPresent(sweep -> sweep.brackets().forEach(records::addBracket));
         run.manifest().comparison().variants().forEach(records::addVariant);
         records.addRun(source);
@@ -140,6 +147,29 @@ final class RunRecords {
                 textOrNull(variant.jvm().getOrDefault("collector", "")),
                 variant.jvm(),
                 variant.server());
+    }
+
+    private void addEffects(final ParameterGrid grid) {
+        for (final Contrast contrast :
+                grid.effects().all().stream().flatMap(Effect::contrasts).toList()) {
+            final RatioEstimate ratio = contrast.ratio();
+            sink.add(
+                    StoreTable.EFFECTS,
+                    runName,
+                    grid.firstRow().simpleName(),
+                    grid.title(),
+                    grid.metric().id(),
+                    textOrNull(contrast.factor()),
+                    textOrNull(contrast.value()),
+                    textOrNull(contrast.reference()),
+                    textOrNull(contrast.condition()),
+                    finiteOrNull(ratio.ratio()),
+                    finiteOrNull(ratio.low()),
+                    finiteOrNull(ratio.high()),
+                    Double.isNaN(ratio.low()) ? null : 1 - contrast.alpha(),
+                    contrast.verdict().name(),
+                    contrast.outcome());
+        }
     }
 
     private void addCharts() {
@@ -205,7 +235,8 @@ final class RunRecords {
                 palette.colour(member.name()),
                 textOrNull(row.jvm().map(JvmDescription::version).orElse("")),
                 options(row.jvm()),
-                options(row.serverJvm()));
+                options(row.serverJvm()),
+                textOrNull(choices.stream().map(choice -> choice.roleOf(key)).collect(Collectors.joining())));
         key.params().forEach((name, text) -> addParameter(rowIndex, columnName(key, name), text));
         if (!run.hasManifest() && row.suite().isEmpty() && !key.params().containsKey(JmhResult.THREADS)) {
             addParameter(rowIndex, JmhResult.THREADS, "1");

@@ -26,7 +26,7 @@ public enum StoreTable {
             + " transport_name VARCHAR, transport_options MAP(VARCHAR,VARCHAR), top_layer VARCHAR, plugin BOOLEAN,"
             + " congestion VARCHAR, rto_min_ns DOUBLE, link_delay_ns DOUBLE, link_loss_percent DOUBLE, link_bits_per_s DOUBLE,"
             + " link_without_loss VARCHAR, limited_by VARCHAR, evidence VARCHAR, title VARCHAR, colour VARCHAR, jdk VARCHAR,"
-            + " jvm_args VARCHAR, server_jvm_args VARCHAR"),
+            + " jvm_args VARCHAR, server_jvm_args VARCHAR, choice VARCHAR"),
 
     /** One record per row and parameter, with its value as a number if it is one. */
     PARAMETERS("row BIGINT, parameter VARCHAR, text VARCHAR, number DOUBLE, unit VARCHAR"),
@@ -43,6 +43,10 @@ public enum StoreTable {
     COMPARISONS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, metric VARCHAR, baseline_row BIGINT, baseline VARCHAR, ratio DOUBLE, ratio_low DOUBLE,"
             + " ratio_high DOUBLE, confidence DOUBLE, pairs BIGINT, verdict VARCHAR, outcome VARCHAR"),
+    /** One record per value of a crossed option or parameter, compared with its best value, and one per interaction. */
+    EFFECTS(
+            "benchmark VARCHAR, title VARCHAR, metric VARCHAR, parameter VARCHAR, value VARCHAR, reference VARCHAR, condition VARCHAR,"
+                    + " ratio DOUBLE, ratio_low DOUBLE, ratio_high DOUBLE, confidence DOUBLE, verdict VARCHAR, outcome VARCHAR"),
     /** One record per fork and metric. */
     FORKS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, fork BIGINT, round BIGINT, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE,"
@@ -75,7 +79,7 @@ public enum StoreTable {
      * The format version of a store. Increment it whenever a column or a stored name, such as that of a metric, changes, and add a step
      * to {@code StoreMigration}. A store would otherwise mix both formats.
      */
-    public static final String SCHEMA = "fizeau.store/12";
+    public static final String SCHEMA = "fizeau.store/13";
 
     private final String definition;
 

@@ -9,6 +9,8 @@ public enum ChartForm {
     TREND,
     /** One metric, with a category per row name and a point for each value of a parameter. */
     POINTS,
+    /** A line per row of a scenario, with a point for each metric. It skips the metrics that no row has. */
+    LINES,
     /** A bar for each metric and row of a scenario. */
     BARS,
     /** One bar per row of a scenario, which has a segment for each metric. */

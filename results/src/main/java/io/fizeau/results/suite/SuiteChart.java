@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param quantity the title of the value axis, without the unit.
  * @param parameter the JMH parameter of a {@link ChartForm#TREND} or of {@link ChartForm#POINTS}, or {@code queue} for a trend
  *     over the size of the link's queue; otherwise empty.
- * @param metrics one, or for bars up to {@value #MAX_METRICS} with the same unit.
+ * @param metrics one, or for lines and bars up to {@value #MAX_METRICS} with the same unit.
  * @param model the prediction for the metric of a trend or of points, in its unit; null for none. Rows may lack it.
  * @param note a metric whose value is printed beside stacked bars; null for none.
  * @param linear whether a trend or points have linear axes, with values from 0. Those of the other forms always are.
@@ -77,6 +77,11 @@ public record SuiteChart(
     public static SuiteChart points(
             final String name, final String quantity, final Metric metric, final String parameter) {
         return of(name, ChartForm.POINTS, quantity, parameter, ChartMetric.of(quantity, metric));
+    }
+
+    /** Declares {@link ChartForm#LINES}. */
+    public static SuiteChart lines(final String name, final String quantity, final ChartMetric... metrics) {
+        return of(name, ChartForm.LINES, quantity, "", metrics);
     }
 
     /** Declares {@link ChartForm#BARS}. */

@@ -3,11 +3,14 @@ package io.fizeau.results.table;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.validity.RowNote;
@@ -59,17 +62,35 @@ final class JarDocument {
         footer.addAll(new ProfileTables(evaluation, false).footer());
         LabeledText.of("errors", run.problems()).forEach(footer::add);
         footer.add(RunDocument.details(run));
-        return new Document(
-                Document.NARROW_WIDTH,
-                new RunHeader(run).headline(),
-                header,
-                run.rows().isEmpty() ? List.of() : List.of(new DocumentTable(grid())),
-                List.of(),
-                footer);
+        // A gate asks only what has changed.
+        final List<DocumentTable> tables =
+                new ArrayList<>(evaluation.checks().failOnRegression() ? List.of() : EffectTables.tables(evaluation));
+        if (!run.rows().isEmpty()) {
+            tables.add(hasBaseline() ? 0 : tables.size(), new DocumentTable(grid()));
+        }
+        return new Document(Document.NARROW_WIDTH, new RunHeader(run).headline(), header, tables, List.of(), footer);
     }
 
     Grid grid() {
-        return ComparisonTable.outcomes(comparisons, this::name);
+        if (hasBaseline()) {
+            return ComparisonTable.outcomes(comparisons, this::name);
+        }
+        final Grid grid = new Grid(
+                GridColumn.left("benchmark"),
+                GridColumn.left("metric"),
+                GridColumn.right("value"),
+                GridColumn.left("range of forks"));
+        for (final Scenario scenario : evaluation.scenarios()) {
+            for (final ScenarioMember member : scenario.members()) {
+                final MetricValue value = evaluation.value(member, evaluation.leadMetric(scenario));
+                grid.add(List.of(names.name(member.key()), value.metric().label(), value.text(), value.rangeText()));
+            }
+        }
+        return grid;
+    }
+
+    private boolean hasBaseline() {
+        return run.manifest().comparison().variants().size() != 1;
     }
 
     private String name(final MetricComparison comparison) {

@@ -109,13 +109,13 @@ final class OutcomeTable {
         return table;
     }
 
-    /** Names the rows whose forks differ so much that one value does not describe them. */
+    /** Names the rows whose forks differ so much that one value does not describe them, unless a note gives the cause. */
     private List<LabeledText> wideRanges() {
         final List<String> ranges = new ArrayList<>();
         for (final ScenarioMember member : members) {
             final Scenario scenario = evaluation.scenario(member.key());
             final MetricValue value = evaluation.value(member, evaluation.leadMetric(scenario));
-            if (!value.wideRangeText().isEmpty()) {
+            if (!value.wideRangeText().isEmpty() && !new CoreToCoreText(evaluation).explainsRange(member)) {
                 ranges.add(name(member)
                         + (scenarios.size() > 1 ? " (" + distinctLabel(scenario) + ") " : " ")
                         + value.rangeWithUnit());
@@ -193,8 +193,29 @@ final class OutcomeTable {
         return grid;
     }
 
+    /** Returns what a reader could miss in a table of several scenarios: the best row, and those whose verdicts change. */
+    List<String> headlines() {
+        return Stream.concat(largestGain().stream(), reversals().stream()).toList();
+    }
+
+    private Optional<String> largestGain() {
+        final List<String> baselines = baselineNames();
+        if (scenarios.size() < 2
+                || baselines.size() != 1
+                || members.stream().map(this::name).distinct().count() < 3) {
+            return Optional.empty();
+        }
+        return members.stream()
+                .flatMap(member -> leadComparison(member).stream())
+                .filter(comparison -> comparison.verdict() == Verdict.BETTER)
+                .min(Comparator.comparingDouble(MetricComparison::logRegression))
+                .map(best -> suite.title() + ": "
+                        + name(evaluation.scenario(best.row()).member(best.row())) + " gains most over "
+                        + baselines.get(0) + ", being " + describe(best) + '.');
+    }
+
     /** Returns a sentence for each row that is better than its baseline in some scenarios, and worse in others. */
-    List<String> reversals() {
+    private List<String> reversals() {
         final Map<String, List<MetricComparison>> differencesByName = new LinkedHashMap<>();
         for (final ScenarioMember member : members) {
             leadComparison(member)
@@ -339,7 +360,7 @@ final class OutcomeTable {
     }
 
     List<ScenarioMember> bestFirst(final Scenario scenario) {
-        if (scenario.baselines().size() != 1) {
+        if (scenario.baselines().size() != 1 && !RunDocument.isScreening(scenario)) {
             return scenario.members(); // each row stays next to its own baseline
         }
         final Metric metric = evaluation.leadMetric(scenario);

@@ -53,7 +53,7 @@ public final class ProvisionalText {
 
     private static List<DocumentTable> mainTables(final RunEvaluation evaluation, final int width) {
         if (!evaluation.run().manifest().isJarRun()) {
-            return RunDocument.scenariosBySuite(evaluation).stream()
+            return RunDocument.scenariosByTable(evaluation).stream()
                     .map(scenarios -> new OutcomeTable(evaluation, scenarios).table(width))
                     .toList();
         }
@@ -86,7 +86,8 @@ public final class ProvisionalText {
         final OutcomeTable table = new OutcomeTable(evaluation, List.of(scenario));
         final Metric metric = evaluation.leadMetric(scenario);
         final StringJoiner rows = new StringJoiner(", ");
-        for (final ScenarioMember member : table.bestFirst(scenario)) {
+        for (final ScenarioMember member : table.bestFirst(
+                RunDocument.isScreening(scenario) ? RunDocument.bestOf(evaluation, scenario) : scenario)) {
             final String ratio = table.leadComparison(member)
                     .filter(comparison -> comparison.reportedRatio() > 0)
                     .map(MetricComparison::changeInWords)

@@ -24,6 +24,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.SkippedTransport;
+import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -53,6 +54,8 @@ final class RunDocument {
     /** The fraction of time from which host stalls get a note. They are a few percent on most virtual machines. */
     private static final double NOTABLE_STALLED_FRACTION = 0.10;
 
+    private static final int MAX_SCREENING_ROWS = 4;
+
     private final RunEvaluation evaluation;
     private final Run run;
 
@@ -71,12 +74,13 @@ final class RunDocument {
 
     Document abridged() {
         final RunHeader header = new RunHeader(run);
-        final List<LabeledText> headerLines = variants();
+        final List<LabeledText> headerLines = new ArrayList<>(EffectTables.answers(evaluation));
+        headerLines.addAll(variants());
         LabeledText.of("path", List.of(header.path())).forEach(headerLines::add);
-        final List<DocumentTable> tables = new ArrayList<>();
-        for (final List<Scenario> scenarios : scenariosBySuite(evaluation)) {
+        final List<DocumentTable> tables = new ArrayList<>(EffectTables.tables(evaluation));
+        for (final List<Scenario> scenarios : scenariosByTable(evaluation)) {
             final OutcomeTable table = new OutcomeTable(evaluation, scenarios);
-            LabeledText.of("", table.reversals()).forEach(headerLines::add);
+            LabeledText.of("", table.headlines()).forEach(headerLines::add);
             tables.add(table.table(Document.NARROW_WIDTH));
             tables.addAll(table.furtherTables());
         }
@@ -112,13 +116,14 @@ final class RunDocument {
 
     Document full() {
         final RunHeader header = new RunHeader(run);
-        final List<LabeledText> headerLines = new ArrayList<>(variants());
+        final List<LabeledText> headerLines = new ArrayList<>(EffectTables.answers(evaluation));
+        headerLines.addAll(variants());
         headerLines.addAll(JvmSummary.of(run));
         JvmSummary.ownSettings(run).forEach(headerLines::add);
         headerLines.addAll(header.lines());
         LabeledText.of("caches", List.of(new CoreToCoreText(evaluation).latency()))
                 .forEach(headerLines::add);
-        final List<DocumentTable> tables = new ArrayList<>();
+        final List<DocumentTable> tables = new ArrayList<>(EffectTables.tables(evaluation));
         for (final List<Scenario> scenarios : scenariosBySuite(evaluation)) {
             tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios).grid(footnotes)));
             tables.addAll(new OutcomeTable(evaluation, scenarios).furtherTables());
@@ -153,6 +158,39 @@ final class RunDocument {
         return evaluation.scenarios().stream()
                 .collect(Collectors.groupingBy(Scenario::suite, LinkedHashMap::new, Collectors.toList()))
                 .values();
+    }
+
+    /** Returns the scenarios of each default table. A screening has its own table, with only its best rows. */
+    static List<List<Scenario>> scenariosByTable(final RunEvaluation evaluation) {
+        final List<List<Scenario>> tables = new ArrayList<>();
+        for (final List<Scenario> suite : scenariosBySuite(evaluation)) {
+            tables.add(suite.stream().filter(scenario -> !isScreening(scenario)).toList());
+            tables.add(suite.stream()
+                    .filter(RunDocument::isScreening)
+                    .map(scenario -> bestOf(evaluation, scenario))
+                    .toList());
+        }
+        tables.removeIf(List::isEmpty);
+        return tables;
+    }
+
+    static boolean isScreening(final Scenario scenario) {
+        return TuningStage.SCREENING.includes(scenario.key().params());
+    }
+
+    /** Returns a screening with only its best rows. */
+    static Scenario bestOf(final RunEvaluation evaluation, final Scenario screening) {
+        final List<ScenarioMember> rows = new OutcomeTable(evaluation, List.of(screening)).bestFirst(screening);
+        final Map<String, String> labels = new LinkedHashMap<>(screening.labels());
+        if (rows.size() > MAX_SCREENING_ROWS) {
+            labels.merge(TuningStage.PARAMETER, ": " + MAX_SCREENING_ROWS + " of " + rows.size(), String::concat);
+        }
+        return new Scenario(
+                screening.suite(),
+                screening.key(),
+                labels,
+                screening.comparedParameter(),
+                rows.subList(0, Math.min(MAX_SCREENING_ROWS, rows.size())));
     }
 
     private List<LabeledText> variants() {
@@ -310,7 +348,10 @@ final class RunDocument {
                         Collectors.mapping(ScenarioMember::name, Collectors.toCollection(LinkedHashSet::new))))
                 .entrySet()
                 .stream()
-                .map(suite -> String.join(", ", suite.getValue()) + suite.getKey())
+                .map(suite -> (run.isTuning() && suite.getValue().size() > 2
+                                ? suite.getValue().size() + " rows"
+                                : String.join(", ", suite.getValue()))
+                        + suite.getKey())
                 .collect(Collectors.joining("; "));
     }
 

@@ -20,6 +20,7 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.TckOutcome;
+import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -290,6 +291,9 @@ final class ValidityRules {
 
         final Set<Integer> missingRounds = run.rows().stream()
                 .filter(other -> other.key().benchmark().equals(row.key().benchmark()))
+                .filter(other -> other.key()
+                        .param(TuningStage.PARAMETER)
+                        .equals(row.key().param(TuningStage.PARAMETER)))
                 // A scenario of a sequential run can pause, if a later analysis finds it unresolved again.
                 .filter(other -> run.manifest().stopping().isEmpty()
                         || row.key().variant().isEmpty()

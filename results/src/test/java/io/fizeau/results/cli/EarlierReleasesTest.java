@@ -49,6 +49,13 @@ class EarlierReleasesTest {
     }
 
     @Test
+    void shouldShowWhatTheFourthFormatShowed() {
+        assertThat(execute(0, "show", STORED.resolve("manifest-4.zip").toString()))
+                .containsPattern("aeron-ipc +225 ns +351 ns +599 ns +cache coherence +24x faster \\(23-26\\)")
+                .containsPattern("aeron-udp +121 ms +1 +766 B +1.9x faster \\(1.85-1.90\\)");
+    }
+
+    @Test
     void shouldKeepTheChartOfATimeline() {
         execute(
                 0,
@@ -78,7 +85,8 @@ class EarlierReleasesTest {
         "5, 21794.360652394604, 344, 276, 4",
         "8, 15119, 216, 92, 4",
         "9, 17519, 636, 0, 4",
-        "10, 17519, 644, 0, 4"
+        "10, 17519, 644, 0, 4",
+        "12, 17519, 652, 0, 4"
     })
     void shouldQueryAndUpgradeAStore(int version, String firstP50, int forkValues, int forkPercentiles, String rows)
             throws IOException {

@@ -49,7 +49,7 @@ class CsvExportTest {
                         "run,row,benchmark,benchmark_full,mode,variant,transport,wait_strategy,message_bytes,rate,impair,params,"
                                 + "forks_ok,forks_failed,valid,reasons,warnings,suite,lead_metric,scenario,name,workload,transport_name,"
                                 + "transport_options,top_layer,plugin,congestion,rto_min_ns,link_delay_ns,link_loss_percent,link_bits_per_s,"
-                                + "link_without_loss,limited_by,evidence,title,colour,jdk,jvm_args,server_jvm_args");
+                                + "link_without_loss,limited_by,evidence,title,colour,jdk,jvm_args,server_jvm_args,choice");
         assertThat(header(out, "metrics"))
                 .isEqualTo(
                         "run,row,benchmark,variant,transport,message_bytes,rate,impair,metric,unit,better,value,min,max,forks,"

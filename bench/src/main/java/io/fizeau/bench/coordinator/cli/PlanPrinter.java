@@ -41,6 +41,7 @@ import io.fizeau.bench.coordinator.plan.RowPlan;
 import io.fizeau.bench.coordinator.plan.SlicePlan;
 import io.fizeau.bench.coordinator.plan.Slicing;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.plan.Tuning;
 import io.fizeau.bench.coordinator.progress.EtaEstimator;
 import io.fizeau.bench.coordinator.progress.ProgressListeners;
 import io.fizeau.bench.coordinator.progress.SweepProgress;
@@ -203,8 +204,12 @@ final class PlanPrinter implements RunListener {
                 ? NumberFormats.pluralize(schedule.scenarios().size(), "benchmark")
                 : "Preset " + experiment.preset().name() + ": "
                         + NumberFormats.pluralize(schedule.rows().size(), "row");
-        println(size + ", " + NumberFormats.pluralize(schedule.rounds(), "round") + fewerRounds(schedule)
-                + ", " + NumberFormats.pluralize(plan.rows().forkCount(), unit(plan.rows()))
+        println(plan.rows()
+                        .tuning()
+                        .map(PlanPrinter::describeStages)
+                        .orElse(size + ", " + NumberFormats.pluralize(schedule.rounds(), "round")
+                                + fewerRounds(schedule) + ", "
+                                + NumberFormats.pluralize(plan.rows().forkCount(), unit(plan.rows())))
                 + ", about " + eta.text() + " in total; seed " + schedule.seed());
         if (context.isDryRun()) {
             printMethod(plan);
@@ -222,6 +227,13 @@ final class PlanPrinter implements RunListener {
         if (plan.rows() instanceof SuitePlan rows) {
             WorkloadText.coverageNotes(rows).forEach(this::println);
         }
+    }
+
+    private static String describeStages(final Tuning tuning) {
+        final Function<Schedule, String> size = schedule -> NumberFormats.pluralize(
+                        schedule.rows().size(), "row") + " in " + NumberFormats.pluralize(schedule.rounds(), "round");
+        return "Screening: " + size.apply(tuning.screening()) + "; confirmation: "
+                + size.apply(tuning.typicalConfirmation());
     }
 
     private void printMethod(final Plan plan) {

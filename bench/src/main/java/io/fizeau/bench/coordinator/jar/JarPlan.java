@@ -56,6 +56,7 @@ public final class JarPlan implements RowPlan {
     private final List<String> notes = new ArrayList<>();
     private final Schedule schedule;
     private final String baseline;
+    private final boolean hasComparison;
     private boolean hasDifferentConfigurations; // written by the constructor
 
     /**
@@ -74,6 +75,7 @@ public final class JarPlan implements RowPlan {
         this.arguments = experiment.jarArguments();
 
         this.baseline = experiment.get(BASELINE);
+        this.hasComparison = catalogs.size() > 1;
         final Map<RowKey, Map<JarCatalog, JarBenchmark>> benchmarks = select(catalogs);
         final JarRows names = new JarRows(benchmarks.keySet());
         final List<List<PlannedRow>> scenarios = new ArrayList<>();
@@ -89,7 +91,7 @@ public final class JarPlan implements RowPlan {
                     addRows(key, names.name(key), byVariant, experiment.get(ADAPTIVE), policy.rounds());
             scenarios.add(rows);
 
-            if (policy.isSliced()) {
+            if (policy.isSliced() && hasComparison) {
                 rows.stream()
                         .flatMap(row -> fork(row).unslicedReason(arguments.options()).stream())
                         .findFirst()
@@ -317,7 +319,7 @@ public final class JarPlan implements RowPlan {
 
     @Override
     public boolean hasComparison() {
-        return true;
+        return hasComparison;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.experiment.ClassPath;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
@@ -97,10 +98,15 @@ public final class JarSource implements BenchmarkSource {
 
     private List<PlannedVariant> variants(final Experiment requested) {
         final List<String> baselines = requested.get(AGAINST);
+        if (baselines.isEmpty()
+                && requested.declaredVariants().isEmpty()
+                && !requested.get(ExperimentKeys.FAIL_ON_REGRESSION)) {
+            return List.of(PlannedVariant.named("jar").withBuild(jar.toString()));
+        }
         if (baselines.size() != 1 && requested.declaredVariants().size() < 2) {
             throw new ExperimentException(
                     AGAINST.name(),
-                    "a jar needs either one --against (another jar, a git revision, GROUP:ARTIFACT:VERSION or self), or an"
+                    "a comparison of jars needs either one --against (another jar, a git revision, GROUP:ARTIFACT:VERSION or self), or an"
                             + " experiment file with at least two variants");
         }
         final List<PlannedVariant> variants = new ArrayList<>();
@@ -345,7 +351,9 @@ public final class JarSource implements BenchmarkSource {
                                         .toString()));
             }
         }
-        return plan.experiment()
+        return (plan.rows().hasComparison()
+                        ? plan.experiment()
+                        : plan.experiment().withVariants(List.of()))
                 .mapVariants(variant -> variant.withBuild(builds.getOrDefault(variant.name(), variant.build())));
     }
 

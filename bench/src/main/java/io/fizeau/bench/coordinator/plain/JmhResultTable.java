@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.plain;
 
 import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.NumberFormats;
@@ -13,6 +15,7 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.table.EffectTables;
 import io.fizeau.results.validity.RowNote;
 import io.fizeau.results.validity.Validity;
 import java.io.IOException;
@@ -88,6 +91,11 @@ final class JmhResultTable {
 
             lines.add("");
             lines.addAll(new JmhResultTable(run, rows, commandLine).lines());
+        }
+        for (final DocumentTable effects : EffectTables.tables(RunEvaluation.of(run))) {
+            lines.add("");
+            lines.addAll(effects.grid().toText());
+            effects.footer().forEach(line -> lines.addAll(wrap(line.label().strip() + ": " + line.text())));
         }
         return lines;
     }

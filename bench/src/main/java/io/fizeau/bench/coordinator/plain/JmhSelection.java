@@ -6,7 +6,6 @@ import io.fizeau.bench.coordinator.experiment.ExperimentKey;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.plan.HostCapabilities;
-import io.fizeau.bench.coordinator.plan.PlannedWorkload;
 import io.fizeau.bench.coordinator.plan.Planner;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.SuitePlanner;
@@ -18,6 +17,7 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.core.settings.CommonOptions;
 import io.fizeau.results.cli.CommandErrors;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -32,6 +32,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /**
  * The rows that a command line of {@code benchmarks.jar} selects. They come from the planner of {@code fizeau run}, with its
@@ -64,8 +65,10 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
         final Set<String> knownParams = new TreeSet<>();
         benchmarks.forEach(benchmark -> knownParams.addAll(
                 BenchmarkCatalog.installed().params(benchmark).keySet()));
+        final Set<String> options = new TreeSet<>(commandLine.params().keySet());
+        options.removeAll(knownParams);
         for (final String name : commandLine.params().keySet()) {
-            if (!knownParams.contains(name)) {
+            if (options.contains(name) && (!knownParams.contains(Params.TRANSPORT) || !isOption(name))) {
                 throw TransportException.badRequest(
                         "-p " + name + " is not a parameter of the selected benchmarks; -lp lists them."
                                 + CommandErrors.suggestion(name, knownParams));
@@ -82,7 +85,7 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
         final Set<String> skipped = new LinkedHashSet<>();
         for (final String benchmark : benchmarks) {
             try {
-                final SuitePlan plan = plan(benchmark, commandLine.params(), host);
+                final SuitePlan plan = plan(benchmark, commandLine.params(), options, host);
                 plans.add(plan);
                 plan.skipped().forEach((spec, reason) -> skipped.add(spec + ": " + reason));
             } catch (final ExperimentException | TransportException e) {
@@ -96,10 +99,17 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
     }
 
     private static SuitePlan plan(
-            final String benchmark, final Map<String, List<String>> allParams, final HostCapabilities host) {
+            final String benchmark,
+            final Map<String, List<String>> allParams,
+            final Set<String> options,
+            final HostCapabilities host) {
         final Suite suite = Suites.forPlanning(benchmark);
         final Map<String, List<String>> params = new LinkedHashMap<>(allParams);
-        params.keySet().retainAll(BenchmarkCatalog.installed().params(benchmark).keySet());
+        final Set<String> declared =
+                BenchmarkCatalog.installed().params(benchmark).keySet();
+        params.keySet()
+                .removeIf(name ->
+                        !declared.contains(name) && !(options.contains(name) && declared.contains(Params.TRANSPORT)));
         if (suite.linkUse().isRequired()) {
             throw TransportException.badRequest(
                     "it controls an emulated link, so use 'fizeau run --suites " + suite.label() + "'");
@@ -122,9 +132,19 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
                 experiment = experiment.withText(key, param.getValue());
             }
         }
-        final SuitePlanner planner =
-                new SuitePlanner(BenchmarkCatalog.installed(), variant -> Transports.installed(), PlannedWorkload.NONE);
-        return (SuitePlan) Planner.plan(experiment.withJmh(jmh), planner, host).rows();
+        return (SuitePlan) Planner.plan(experiment.withJmh(jmh), SuitePlanner.forPlainJmh(), host)
+                .rows();
+    }
+
+    /** Returns whether any transport or layer has an option of this name. The planner checks the selected ones. */
+    private static boolean isOption(final String name) {
+        final Transports registry = Transports.installed();
+        return Stream.of(
+                        CommonOptions.all().stream(),
+                        registry.transports().values().stream().flatMap(transport -> transport.options().stream()),
+                        registry.layers().values().stream().flatMap(layer -> layer.options().stream()))
+                .flatMap(options -> options)
+                .anyMatch(option -> option.name().equals(name.substring(name.indexOf('.') + 1)));
     }
 
     private static boolean isOnlyForFizeauRun(final String param) {

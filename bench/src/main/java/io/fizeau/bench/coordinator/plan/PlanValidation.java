@@ -31,6 +31,7 @@ import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.cli.CommandErrors;
 import io.fizeau.results.compare.BaselineNames;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
@@ -137,17 +138,33 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                     "the settings for " + selection.suite() + " have no effect: the run's suites are "
                             + suiteNames(benchmarks.stream()));
         }
-        for (final SelectedParam param : selectedParams()) {
-            final String hint = Params.OPTION_BY_PARAM.containsKey(param.name())
-                    ? ""
-                    : "; their parameters are " + String.join(", ", settableParams(param.targets())) + '.'
-                            + CommandErrors.suggestion(param.name(), settableParams(param.targets()));
-            rejectIf(
-                    param.accepting().isEmpty(),
-                    param.key(),
-                    param.option() + " does not apply to the selected suites (" + suiteNames(param.targets().stream())
-                            + ')' + hint);
-        }
+        suiteParams().forEach(param -> requireAccepted(param, Set.of()));
+    }
+
+    /** Checks that each {@code -p} that no suite has is an option of a transport. */
+    void checkNames(final OptionGrid grid) {
+        selectedParams().stream()
+                .filter(param -> !grid.uses(param.name()))
+                .forEach(param -> requireAccepted(param, grid.knownOptions()));
+    }
+
+    private static void requireAccepted(final SelectedParam param, final Set<String> transportOptions) {
+        final List<String> params = settableParams(param.targets());
+        final String options = transportOptions.isEmpty()
+                ? ""
+                : ", and the options of their transports are " + String.join(", ", transportOptions);
+        final String hint = Params.OPTION_BY_PARAM.containsKey(param.name())
+                ? ""
+                : "; their parameters are " + String.join(", ", params) + options + '.'
+                        + CommandErrors.suggestion(
+                                param.name(),
+                                Stream.concat(params.stream(), transportOptions.stream())
+                                        .toList());
+        rejectIf(
+                param.accepting().isEmpty(),
+                param.key(),
+                param.option() + " does not apply to the selected suites (" + suiteNames(param.targets().stream()) + ')'
+                        + hint);
     }
 
     /**
@@ -183,7 +200,7 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                                 + "; change --suites or the transports");
             }
         }
-        for (final SelectedParam param : selectedParams()) {
+        for (final SelectedParam param : suiteParams()) {
             checkValues(param, rows, reasons);
         }
         for (final SelectedBenchmark benchmark : benchmarks) {
@@ -206,7 +223,7 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
     }
 
     private static void checkReservedParams(final SelectedBenchmark benchmark, final String suite) {
-        for (final String name : List.of(Params.VARIANT, WorkloadLabel.REQUEST)) {
+        for (final String name : List.of(Params.VARIANT, WorkloadLabel.REQUEST, TuningStage.PARAMETER)) {
             rejectIf(
                     benchmark.has(name),
                     "suites",
@@ -459,13 +476,19 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
     /** Returns one warning for each workload option that applies to only some of the selected suites. */
     List<String> partialOptionWarnings() {
         final List<String> lines = new ArrayList<>();
-        for (final SelectedParam param : selectedParams()) {
+        for (final SelectedParam param : suiteParams()) {
             final String affectedSuites = suiteNames(param.accepting().stream());
             if (!affectedSuites.equals(suiteNames(param.targets().stream()))) {
                 lines.add(param.option() + " applies only to " + affectedSuites);
             }
         }
         return lines;
+    }
+
+    private List<SelectedParam> suiteParams() {
+        return selectedParams().stream()
+                .filter(param -> !OptionGrid.isOption(param.name(), benchmarks))
+                .toList();
     }
 
     /** Returns the parameters that the user set, except where more specific settings override them in all suites. */

@@ -43,8 +43,11 @@ public final class Planner {
      * @throws ExperimentException or {@link TransportException} if it cannot be measured, or a key would have no effect.
      */
     public static Plan plan(final Experiment experiment, final RowCatalog catalog, final HostCapabilities host) {
-        final RoundPolicy policy = RoundPolicy.of(experiment, catalog, host);
-        final RowPlan rows = catalog.plan(experiment, policy, host);
+        final RoundPolicy requested = RoundPolicy.of(experiment, catalog, host);
+        final RowPlan rows = catalog.plan(experiment, requested, host);
+        final RoundPolicy policy = rows.tuning().isPresent()
+                ? new RoundPolicy(requested.rounds(), Optional.empty(), requested.isSliced())
+                : requested;
         return new Plan(
                 withDecisions(PerLinkResolver.resolveAll(experiment, host), policy, rows),
                 host,

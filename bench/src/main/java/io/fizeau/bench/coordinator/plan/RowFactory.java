@@ -63,7 +63,8 @@ record RowFactory(
         PlannedVariant variant,
         Transports registry,
         Map<String, String> skipped,
-        List<SelectedBenchmark> benchmarks) {
+        List<SelectedBenchmark> benchmarks,
+        OptionGrid grid) {
 
     /** Returns the key with which the user selected a benchmark's transports; empty if they are defaults. */
     Optional<String> transportKey(final SelectedBenchmark benchmark) {
@@ -73,7 +74,7 @@ record RowFactory(
     }
 
     /**
-     * Returns the transports of a benchmark by canonical spec; none if it has no such parameter.
+     * Returns the transports of a benchmark by canonical spec, with the options of {@code -p}; none if it has no such parameter.
      *
      * @param key the key to which an error is attributed.
      */
@@ -84,9 +85,11 @@ record RowFactory(
         }
         for (final String spec :
                 variant.transport().isEmpty() ? benchmark.values(Params.TRANSPORT) : List.of(variant.transport())) {
-            final ConfiguredTransport transport = ExperimentException.attributeTo(key, () -> resolve(spec));
-            if (transports.put(transport.spec().text(), transport) != null) {
-                throw new ExperimentException(key, "--transports names '" + spec + "' twice");
+            for (final ConfiguredTransport transport : grid.expand(
+                    benchmark, ExperimentException.attributeTo(key, () -> resolve(spec)), registry, skipped)) {
+                if (transports.put(transport.spec().text(), transport) != null) {
+                    throw new ExperimentException(key, "--transports names '" + spec + "' twice");
+                }
             }
         }
         return transports;

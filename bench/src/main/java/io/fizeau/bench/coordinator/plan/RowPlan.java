@@ -48,6 +48,11 @@ public interface RowPlan {
         return List.of();
     }
 
+    /** Returns the stages of a run that tunes options. {@link #schedule} then lacks the finalists. */
+    default Optional<Tuning> tuning() {
+        return Optional.empty();
+    }
+
     /** Returns the link emulator; empty if no row needs one. */
     default Optional<LinkKind> link() {
         return Optional.empty();

@@ -43,6 +43,7 @@ public record SuitePlan(
         SlicePlan slices,
         Map<PlannedRow, ForkPlan> forks,
         Map<PlannedRow, ThreadSummary> threads,
+        Optional<Tuning> tuning,
         List<String> notes)
         implements RowPlan {
     /** Copies the collections. */
@@ -117,6 +118,7 @@ public record SuitePlan(
                 new SlicePlan(slicings, Map.of(), slices.description()),
                 Map.of(pair.get(0), fork(row), pair.get(1), fork(row)),
                 Map.of(),
+                Optional.empty(),
                 List.of());
     }
 

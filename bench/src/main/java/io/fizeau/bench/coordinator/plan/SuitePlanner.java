@@ -31,6 +31,7 @@ import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
@@ -45,6 +46,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.Options;
 
@@ -61,6 +63,7 @@ public final class SuitePlanner implements RowCatalog {
     private final BenchmarkCatalog catalog;
     private final Function<PlannedVariant, Transports> registries;
     private final PlannedWorkload workload;
+    private final boolean isTuning;
 
     /**
      * Creates a planner.
@@ -71,9 +74,24 @@ public final class SuitePlanner implements RowCatalog {
             final BenchmarkCatalog catalog,
             final Function<PlannedVariant, Transports> registries,
             final PlannedWorkload workload) {
+        this(catalog, registries, workload, true);
+    }
+
+    private SuitePlanner(
+            final BenchmarkCatalog catalog,
+            final Function<PlannedVariant, Transports> registries,
+            final PlannedWorkload workload,
+            final boolean isTuning) {
+        this.isTuning = isTuning;
         this.catalog = catalog;
         this.registries = registries;
         this.workload = workload;
+    }
+
+    /** Returns the planner of {@code benchmarks.jar}, which runs each combination of options once, and confirms none. */
+    public static SuitePlanner forPlainJmh() {
+        return new SuitePlanner(
+                BenchmarkCatalog.installed(), variant -> Transports.installed(), PlannedWorkload.NONE, false);
     }
 
     @Override
@@ -97,11 +115,17 @@ public final class SuitePlanner implements RowCatalog {
                 row -> Objects.requireNonNull(registryByVariant.get(row.variant()));
         final Map<String, String> skipped = new LinkedHashMap<>();
         final Map<String, ConfiguredTransport> transports = new LinkedHashMap<>();
-        final List<PlannedRow> rows = rows(validation, skipped, transports);
+        final OptionGrid grid = new OptionGrid(benchmarks);
+        final List<PlannedRow> selected = rows(validation, grid, skipped, transports);
+        validation.checkNames(grid);
         validation.checkEffects(
-                rows, skipped, transports.values().stream().anyMatch(ConfiguredTransport::isClientOnly));
-        validation.checkScenarios(rows);
-        rows.forEach(row -> validation.checkParams(row, registry.apply(row)));
+                selected, skipped, transports.values().stream().anyMatch(ConfiguredTransport::isClientOnly));
+        validation.checkScenarios(selected);
+        final List<PlannedRow> possible = selected.stream()
+                .filter(row -> isPossible(row, validation, grid, registry.apply(row), skipped))
+                .toList();
+        final List<PlannedRow> rows =
+                withoutUnusedOrigins(isTuning ? Tuning.stage(experiment, possible, grid) : possible, grid, skipped);
         PortValidation.check(experiment, request, rows, row -> SlicePlan.transport(row, registry));
 
         final Map<PlannedRow, ForkPlan> forks = forks(experiment, benchmarks, rows, registry);
@@ -121,21 +145,29 @@ public final class SuitePlanner implements RowCatalog {
         if (experiment.get(FLAMEGRAPH)) {
             rows.forEach(row -> validation.checkProfiling(row, fork.apply(row).options()));
         }
+        final Optional<Tuning> tuning = Tuning.of(schedule);
+        final Schedule certain = tuning.map(Tuning::certain).orElse(schedule);
         return new SuitePlan(
-                rows,
-                schedule,
+                rows.stream().filter(Set.copyOf(certain.rows())::contains).toList(),
+                certain,
                 validation.baseline(rows),
                 skipped,
                 validation.comparableMetrics(rows, experiment.get(METRIC)),
-                List.copyOf(transports.values()),
+                transports.values().stream()
+                        .filter(transport -> rows.stream()
+                                .anyMatch(row -> TransportRows.transport(row)
+                                        .equals(transport.spec().text())))
+                        .toList(),
                 link,
                 workload,
                 slices,
                 forks,
                 request.isRemote() || request.usesHosts() ? Map.of() : threads(rows, registry),
+                tuning,
                 Stream.of(
                                 links.notes(),
                                 validation.partialOptionWarnings(),
+                                grid.notes(),
                                 new RowNotes(
                                                 rows,
                                                 request.path(),
@@ -145,6 +177,44 @@ public final class SuitePlanner implements RowCatalog {
                                         .all())
                         .flatMap(List::stream)
                         .toList());
+    }
+
+    /** Skips a combination of options that its suite rejects. Any other such row is an error. */
+    private static boolean isPossible(
+            final PlannedRow row,
+            final PlanValidation validation,
+            final OptionGrid grid,
+            final Transports registry,
+            final Map<String, String> skipped) {
+        try {
+            validation.checkParams(row, registry);
+            return true;
+        } catch (final ExperimentException e) {
+            if (!grid.isCombination(row)) {
+                throw e;
+            }
+            skipped.put(TransportRows.transport(row), String.valueOf(e.getMessage()));
+            return false;
+        }
+    }
+
+    /** Only a confirmation needs the spec from which the combinations were derived. */
+    private static List<PlannedRow> withoutUnusedOrigins(
+            final List<PlannedRow> rows, final OptionGrid grid, final Map<String, String> skipped) {
+        final Set<String> origins = rows.stream()
+                .filter(grid::isCombination)
+                .map(row -> grid.origin(TransportRows.transport(row)))
+                .collect(Collectors.toSet());
+        skipped.forEach((spec, reason) -> {
+            if (!grid.origin(spec).equals(spec) && !origins.contains(grid.origin(spec))) {
+                throw new ExperimentException(
+                        ExperimentYaml.JMH, "no combination of -p can be measured; " + spec + ": " + reason);
+            }
+        });
+        return rows.stream()
+                .filter(row -> TuningStage.CONFIRMATION.includes(row.params())
+                        || !origins.contains(TransportRows.transport(row)))
+                .toList();
     }
 
     /** Asks the suites for the layout that their forks will use. The client of a fixed request is not under test. */
@@ -172,6 +242,7 @@ public final class SuitePlanner implements RowCatalog {
      */
     private List<PlannedRow> rows(
             final PlanValidation validation,
+            final OptionGrid grid,
             final Map<String, String> skipped,
             final Map<String, ConfiguredTransport> transports) {
         final SuiteRequest request = validation.request();
@@ -180,7 +251,7 @@ public final class SuitePlanner implements RowCatalog {
         final Set<PlannedRow> rows = new LinkedHashSet<>();
         for (final PlannedVariant variant : request.variants()) {
             final RowFactory factory =
-                    new RowFactory(request, variant, registries.apply(variant), skipped, validation.benchmarks());
+                    new RowFactory(request, variant, registries.apply(variant), skipped, validation.benchmarks(), grid);
             validation.benchmarks().stream()
                     .filter(benchmark -> !benchmark.has(Params.TRANSPORT))
                     .forEach(benchmark -> rows.addAll(factory.rows(benchmark)));
@@ -342,7 +413,9 @@ public final class SuitePlanner implements RowCatalog {
             if (selectionKey.isPresent()) {
                 selectedSpecsByKey
                         .computeIfAbsent(key, any -> new LinkedHashSet<>())
-                        .addAll(transports.keySet());
+                        .addAll(transports.keySet().stream()
+                                .map(factory.grid()::origin)
+                                .toList());
             }
             final Set<String> measuredSpecs = measuredSpecsByKey.computeIfAbsent(key, any -> new HashSet<>());
             transports.forEach((spec, transport) -> {
@@ -350,7 +423,8 @@ public final class SuitePlanner implements RowCatalog {
                         key, () -> factory.rows(benchmark, transport, transports.values()));
                 rowsBySpec.computeIfAbsent(spec, any -> new LinkedHashMap<>()).putAll(rows);
                 for (final ConfiguredTransport measured : rows.values()) {
-                    measuredSpecs.addAll(List.of(spec, measured.spec().text()));
+                    measuredSpecs.addAll(
+                            List.of(factory.grid().origin(spec), measured.spec().text()));
                 }
             });
         }

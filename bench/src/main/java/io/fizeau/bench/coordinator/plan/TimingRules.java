@@ -15,6 +15,7 @@ import io.fizeau.bench.suite.SuiteTimes;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.LoadModel;
@@ -62,6 +63,9 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
     /** A preset's time is meant for slices. A block also connects and drains, and needs enough responses for its p99. */
     private static final Duration DEFAULT_BLOCK = Duration.ofSeconds(3);
 
+    /** An effect is the mean over many rows of a screening, so each needs only this part of the preset's time. */
+    private static final int SCREENING_DIVISOR = 4;
+
     /** Returns the timing of a row on its path. */
     ForkTiming of(final PlannedRow row, final NetworkPath path, final Optional<ConfiguredTransport> transport) {
         final SuiteTimes needs = benchmark.suite().times(path, row.params(), transport);
@@ -87,7 +91,11 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
                         ? Collections.max(List.of(warmUp, DEFAULT_TIME)).multipliedBy(WARM_UP_LIMIT_FACTOR)
                         : Duration.ZERO,
                 count,
-                measurementTime(row, path, needs, (long) benchmark.settings().rounds() * count),
+                measurementTime(
+                        row,
+                        path,
+                        needs,
+                        (long) (isScreened(row) ? benchmark.settings().rounds() : row.rounds()) * count),
                 IterationExtension.limit(row.params()),
                 needs,
                 isBlock);
@@ -109,9 +117,16 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         final Duration time = atLeast(
-                Collections.max(List.of(ofPreset, workloadTime(iterationsPerRow), sampleTime)),
+                Collections.max(List.of(
+                        ofPreset.dividedBy(isScreened(row) ? SCREENING_DIVISOR : 1),
+                        workloadTime(iterationsPerRow),
+                        sampleTime)),
                 needs.preferred().measurement());
         return atLeast(path.hasChangingRate() ? path.representativeTime(time) : time, minBlock);
+    }
+
+    private static boolean isScreened(final PlannedRow row) {
+        return TuningStage.SCREENING.includes(row.params());
     }
 
     private Duration minBlock() {

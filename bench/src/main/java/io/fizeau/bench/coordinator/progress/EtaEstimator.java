@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * its planned time is scaled by the ratio of measured to planned time of the other rows. Not thread-safe.
  */
 public final class EtaEstimator {
-    private final Schedule schedule;
+
     private final UnaryOperator<Duration> timeLimit;
     private final ExtraWork extra;
     private final LongSupplier clockNs;
@@ -31,6 +31,8 @@ public final class EtaEstimator {
     private Duration optionalInterventions = Duration.ZERO;
 
     // Written by the events.
+    private Schedule schedule;
+    private Duration nextScheduleTime = Duration.ZERO;
     private Duration checkTime;
     private double hostFactor = 1;
     private List<PlannedRow> runningRows = List.of();
@@ -56,7 +58,24 @@ public final class EtaEstimator {
         this.extra = extra;
         this.clockNs = clockNs;
         this.checkTime = extra.checkTime();
-        this.rounds = schedule.rounds();
+        begin();
+    }
+
+    /** Adds the time of a schedule that will follow. */
+    public void expect(final Schedule next) {
+        nextScheduleTime = next.estimatedDuration();
+    }
+
+    /** Starts the estimate of the schedule that follows the finished one. */
+    void continueWith(final Schedule next) {
+        schedule = next;
+        nextScheduleTime = Duration.ZERO;
+        finishedRounds = 0;
+        begin();
+    }
+
+    private void begin() {
+        rounds = schedule.rounds();
         for (final PlannedRow row : schedule.rows()) {
             remainingForks.put(row, schedule.forkCount(row, 0, rounds));
             remainingProfiles.put(row, extra.profiledForks());
@@ -174,7 +193,10 @@ public final class EtaEstimator {
     }
 
     private Duration otherTime() {
-        return checkTime.plus(timeOf(remainingProfiles)).plus(laterInterventions);
+        return checkTime
+                .plus(timeOf(remainingProfiles))
+                .plus(laterInterventions)
+                .plusMillis(Math.round(hostFactor * nextScheduleTime.toMillis()));
     }
 
     private Duration interventionTime(final Stream<PlannedRow> rows) {

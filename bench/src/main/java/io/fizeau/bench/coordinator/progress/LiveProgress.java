@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.run.Run;
@@ -110,6 +111,11 @@ final class LiveProgress implements ProgressListener {
     @Override
     public void onRoundEnd(final int rounds, final Map<PlannedRow, Integer> remainingForks) {
         eta.onRoundEnd(rounds, remainingForks);
+    }
+
+    @Override
+    public void onNextSchedule(final Schedule schedule) {
+        eta.continueWith(schedule);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.progress;
 
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.table.ProvisionalText;
@@ -24,6 +25,8 @@ public final class PlainProgress implements ProgressListener {
 
     /** Forks that would keep a log silent for longer announce their start and their time. */
     private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+
+    private static final int MAX_NAMES = 6;
 
     private final PrintStream out;
     private final LongSupplier clockNs;
@@ -68,7 +71,10 @@ public final class PlainProgress implements ProgressListener {
         final Duration time = rows.stream().map(eta::forkTime).reduce(Duration.ZERO, Duration::plus);
         if (time.plusNanos(clockNs.getAsLong() - lastLineNs).compareTo(MAX_SILENCE) > 0) {
             onStep(eta.status() + rows.get(0).scenarioLabel() + ": "
-                    + rows.stream().map(PlannedRow::name).collect(Collectors.joining(", ")) + ", about "
+                    + (rows.size() > MAX_NAMES
+                            ? rows.size() + " rows"
+                            : rows.stream().map(PlannedRow::name).collect(Collectors.joining(", ")))
+                    + ", about "
                     + NumberFormats.estimate(time));
         }
     }
@@ -104,6 +110,11 @@ public final class PlainProgress implements ProgressListener {
     @Override
     public void onRoundEnd(final int rounds, final Map<PlannedRow, Integer> remainingForks) {
         eta.onRoundEnd(rounds, remainingForks);
+    }
+
+    @Override
+    public void onNextSchedule(final Schedule schedule) {
+        eta.continueWith(schedule);
     }
 
     @Override

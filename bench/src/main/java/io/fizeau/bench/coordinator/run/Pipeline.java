@@ -20,6 +20,7 @@ import io.fizeau.bench.coordinator.plan.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.Planner;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.plan.Tuning;
 import io.fizeau.bench.coordinator.progress.EtaEstimator;
 import io.fizeau.bench.coordinator.progress.ExtraWork;
 import io.fizeau.bench.coordinator.progress.ProgressListeners;
@@ -41,6 +42,7 @@ import io.fizeau.bench.engine.Engine;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.engine.RunOutcome;
+import io.fizeau.bench.engine.Schedule;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.transports.link.HeartbeatInputStream;
@@ -53,6 +55,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -169,7 +172,11 @@ public final class Pipeline {
                         ? 2 * Interventions.rounds(plan.schedule().rounds())
                         : 0,
                 Remedy.MAX_INTERVENTIONS);
-        return new EtaEstimator(plan.schedule(), plan::timeLimit, extra, System::nanoTime);
+        final Optional<Tuning> tuning = plan.rows().tuning();
+        final EtaEstimator eta = new EtaEstimator(
+                tuning.map(Tuning::screening).orElse(plan.schedule()), plan::timeLimit, extra, System::nanoTime);
+        tuning.map(Tuning::typicalConfirmation).ifPresent(eta::expect);
+        return eta;
     }
 
     /** Measures a prepared plan into a new folder; empty if it is interrupted before its first fork, or fails the conformance tests. */
@@ -200,8 +207,13 @@ public final class Pipeline {
                 outcome = new SweepRunner(SweepPlan.of(plan), testbed, progress, shutdown).run(folder, recorder);
             } else {
                 final var launchers = testbed.launchers(folder, progress);
-                outcome = new Engine(plan.schedule(), launchers, recorder, progress, shutdown::isRequested)
-                        .run(plan.newSequentialStop());
+                final Function<Schedule, RunOutcome> engine =
+                        schedule -> new Engine(schedule, launchers, recorder, progress, shutdown::isRequested)
+                                .run(plan.newSequentialStop());
+                outcome = plan.rows()
+                        .tuning()
+                        .map(tuning -> tune(tuning, engine, recorder, progress))
+                        .orElseGet(() -> engine.apply(plan.schedule()));
             }
             if (plan.experiment().get(FLAMEGRAPH) && outcome.isComplete()) {
                 outcome = new ProfileRunner(plan.schedule(), testbed.profiler(folder))
@@ -209,6 +221,28 @@ public final class Pipeline {
             }
             return Optional.of(new MeasuredRun(folder, outcome));
         }
+    }
+
+    /** Screens all combinations of options, and then measures the best ones again. */
+    private static RunOutcome tune(
+            final Tuning tuning,
+            final Function<Schedule, RunOutcome> engine,
+            final RunRecorder recorder,
+            final ProgressListener progress) {
+        final RunOutcome screening = engine.apply(tuning.screening());
+        final Optional<Schedule> finalists = recorder.read()
+                .map(tuning::confirmation)
+                .filter(schedule -> !schedule.scenarios().isEmpty());
+        if (!screening.isComplete() || finalists.isEmpty()) {
+            return screening;
+        }
+        recorder.resume();
+        progress.onNextSchedule(finalists.get());
+        final RunOutcome confirmation = engine.apply(finalists.get());
+        return new RunOutcome(
+                confirmation.isComplete(),
+                confirmation.writeError(),
+                screening.failedForks() + confirmation.failedForks());
     }
 
     /** Runs the interventions of {@code --why}, and returns whether all of them are complete. */

@@ -238,6 +238,12 @@ public final class RunRecorder implements RunWriter {
         tryWrite(() -> writeManifest(isComplete, reason));
     }
 
+    /** Marks a finished run as running again, because a further schedule follows. */
+    public void resume() {
+        tryWrite(this::writeInterimManifest);
+        tryWrite(folder::reserveSpace);
+    }
+
     /** Returns what all forks of a variant share, so that their order has no effect. */
     private Map<String, String> clientJvm(final String variant) {
         return clientJvms.getOrDefault(variant, Map.of()).values().stream()

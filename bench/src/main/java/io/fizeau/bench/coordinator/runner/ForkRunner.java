@@ -401,6 +401,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
 
     private Duration maxOverrun(final PlannedRow row) {
         return OpenLoopParams.maxOverrun(row.params())
+                .plus(timing(row).needs().expectedIteration())
                 .plus(timing(row).extensionLimit())
                 .plus(timing(row).priming().multipliedBy(Priming.MAX_FACTOR))
                 .plus(windowOffsets(row).range());
@@ -455,7 +456,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         arguments.addAll(SHORT_SHUTDOWN);
         arguments.addAll(launch.workloadArgs());
         arguments.addAll(launch.swap().jvmOptions(classLogDirectory(row)));
-        arguments.addAll(cdsFlags);
+        arguments.addAll(Suites.forPlanning(row.benchmark()).measuresColdJvm() ? List.of() : cdsFlags);
         arguments.add(SafepointLog.jvmOption(notes.directory()));
         arguments.addAll(PluginLoader.jvmArguments(launch.plugins()));
         if (launch.pluginTransport(row)

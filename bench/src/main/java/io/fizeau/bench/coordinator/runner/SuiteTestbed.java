@@ -33,6 +33,7 @@ import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import io.fizeau.bench.fork.fixture.PathSyntax;
+import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.results.run.ManifestPath;
 import io.fizeau.results.run.ManifestTransport;
@@ -190,6 +191,10 @@ final class SuiteTestbed implements Testbed {
 
     /** Returns whether all variants can use an archive, because they must start under the same conditions. */
     private boolean prepare(final CdsArchive archive, final ProgressListener progress) {
+        if (rows.rows().stream()
+                .allMatch(row -> Suites.forPlanning(row.benchmark()).measuresColdJvm())) {
+            return false;
+        }
         if (!rows.sendsRequests()
                 && (plan.isSweep() || plan.schedule().forkCount() >= MIN_FORKS_FOR_CDS)
                 && !archive.isCurrent()) {

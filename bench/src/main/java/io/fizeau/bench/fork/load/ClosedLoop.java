@@ -18,7 +18,9 @@ import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -35,11 +37,15 @@ public final class ClosedLoop implements AutoCloseable {
     private static final VarHandle LAST_RESPONSE_SEQUENCE = ConstantBootstraps.fieldVarHandle(
             MethodHandles.lookup(), "lastResponseSequence", VarHandle.class, ClosedLoop.class, long.class);
 
+    /** A blocking poll without a message returns within this time. */
+    private static final long MAX_BLOCKING_POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final RequestWriter requests;
     private final @Nullable SizeClassRecorder sizeClasses;
     private final ControlChannel controlChannel;
     private final Connection connection;
     private final int messageBytes;
+    private final boolean isEcho;
     private final int runId;
 
     private final LatencyRecorder serviceTimes = LatencyRecorder.withEpisodes();
@@ -72,6 +78,11 @@ public final class ClosedLoop implements AutoCloseable {
         this.requests = new RequestWriter(context.settings(), context.runId());
         this.sizeClasses = SizeClassRecorder.of(context.settings().workload());
         this.runId = context.runId();
+        this.isEcho = context.settings()
+                .workload()
+                .sizes()
+                .map(sizes -> sizes.bounds().isEcho())
+                .orElse(true);
         this.stallDetector = context.stallDetector();
         final EchoResponseHandler responseHandler = new EchoResponseHandler(context);
         responseHandler.connect(DeliveryThread.LOOP);
@@ -87,6 +98,11 @@ public final class ClosedLoop implements AutoCloseable {
      * @throws TransportException if the server does not respond.
      */
     public void begin(final MessageCheck check) {
+        timedBeginNs(check);
+    }
+
+    /** Like {@link #begin}, and returns the round-trip time of its control message. */
+    public long timedBeginNs(final MessageCheck check) {
         phase = ++phaseCount;
         isContentChecked = check == MessageCheck.CONTENT;
         nextSequence = 0;
@@ -99,7 +115,42 @@ public final class ClosedLoop implements AutoCloseable {
         if (sizeClasses != null) {
             sizeClasses.reset();
         }
+        final long startNs = System.nanoTime();
         controlChannel.begin(ServerRole.ECHO, check, runId, phase, 0);
+        return System.nanoTime() - startNs;
+    }
+
+    /** Returns the time from the start of the connect until the connection was open. */
+    public long connectNs() {
+        return controlChannel.connectNs;
+    }
+
+    /**
+     * Times the first round trip of a new connection, in place of {@link #begin}, which must follow. No control message precedes it,
+     * unless the server must learn to respond with another length. That one is not awaited, so the transport must be ordered and duplex.
+     */
+    public long firstRoundTripNs() {
+        phase = ++phaseCount;
+        requests.begin(phase, MessageCheck.SEQUENCE);
+        final long startNs = System.nanoTime();
+        if (!isEcho) {
+            controlChannel.sendBegin(ServerRole.ECHO, MessageCheck.SEQUENCE, runId, phase, 0);
+            controlChannel.awaitAccepted();
+        }
+        roundTrip();
+        return System.nanoTime() - startNs;
+    }
+
+    /** Sends nothing for a time, and meanwhile waits as for a response, so that the transport runs its timers. */
+    public void pause(final long timeNs) {
+        final long startNs = System.nanoTime();
+        for (long elapsedNs = 0; elapsedNs < timeNs; elapsedNs = System.nanoTime() - startNs) {
+            if (controlChannel.isBlocking && timeNs - elapsedNs < MAX_BLOCKING_POLL_NS) {
+                LockSupport.parkNanos(timeNs - elapsedNs);
+            } else if (connection.poll(1) == 0) {
+                controlChannel.idle(elapsedNs);
+            }
+        }
     }
 
     /** Sets the payload of subsequent messages; null for random bytes. No message may be in flight. */

@@ -57,6 +57,9 @@ public final class ControlChannel {
     private static final int YIELDS_PER_CHECK = 8;
     private static final int POLL_LIMIT = 16;
 
+    /** A sleep of 0.1 ms adds little to a longer connect. */
+    private static final long EXACT_CONNECT_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
     /** A probe gets a part of the timeout, so that it adds little to the wait for a server that hangs. */
     private static final int PROBE_TIMEOUT_DIVISOR = 4;
 
@@ -68,6 +71,9 @@ public final class ControlChannel {
     private final Connection connection;
     /** Off-heap, like the messages. C2 compiles slower accessors for a JVM that also writes to heap buffers. */
     private final UnsafeBuffer requestBuffer = new UnsafeBuffer(ByteBuffer.allocateDirect(ControlFrame.FRAME_BYTES));
+
+    /** The time from the start of the connect until the connection was open. */
+    final long connectNs;
 
     final WaitModel waitModel;
     private final boolean isCallerDriven;
@@ -111,8 +117,12 @@ public final class ControlChannel {
     private long lastProgressNs = System.nanoTime();
 
     private ControlChannel(
-            final ClientContext context, final Connection connection, final DeliveryThread deliveryThread) {
+            final ClientContext context,
+            final Connection connection,
+            final DeliveryThread deliveryThread,
+            final long connectNs) {
         this.context = context;
+        this.connectNs = connectNs;
         this.stallDetector = context.stallDetector();
         this.settings = context.settings();
         this.connection = connection;
@@ -150,9 +160,19 @@ public final class ControlChannel {
             final List<? extends ConnectionHandler> handlers,
             final DeliveryThread deliveryThread) {
         final List<Connection> connections = new ArrayList<>();
+        final IdleStrategy idleStrategy = context.settings().idleMode().newStrategy();
+        final long startNs = System.nanoTime();
         try {
-            handlers.forEach(handler -> connections.add(context.node().connect(context.address(), handler)));
+            for (final ConnectionHandler handler : handlers) {
+                connections.add(context.node().connect(context.address(), handler));
+            }
             for (final Connection connection : connections) {
+                // Waits as for a response, because awaitOpen would add its sleep to the time.
+                while (connection.state() == ConnectionState.CONNECTING
+                        && System.nanoTime() - startNs < EXACT_CONNECT_NS) {
+                    idleStrategy.idle(
+                            context.usesInternalThreads() ? 0 : context.node().poll(1));
+                }
                 Connections.awaitOpen(
                         context.node(),
                         connection,
@@ -171,10 +191,13 @@ public final class ControlChannel {
                     ? e
                     : new TransportException(e.recoveryAction(), e.getMessage() + "; " + diagnosis, e);
         }
-        connections.forEach(context.peerMonitor()::onConnected);
-        return connections.stream()
-                .map(connection -> new ControlChannel(context, connection, deliveryThread))
-                .toList();
+        final long connectNs = System.nanoTime() - startNs;
+        final List<ControlChannel> channels = new ArrayList<>();
+        for (final Connection connection : connections) {
+            context.peerMonitor().onConnected(connection);
+            channels.add(new ControlChannel(context, connection, deliveryThread, connectNs));
+        }
+        return channels;
     }
 
     /** Returns the connection, which may be closed. */
@@ -236,6 +259,16 @@ public final class ControlChannel {
         ControlFrame.putTimeNs(requestBuffer, beginTimeNs);
         ControlFrame.addWorkload(requestBuffer, settings.workload());
         sendAhead();
+    }
+
+    /** Blocks until the transport has accepted the request of {@link #sendBegin}, so that a message can follow it. */
+    void awaitAccepted() {
+        while (sentRequestId != requestId) {
+            onNotAccepted(
+                    connection.state() == ConnectionState.CLOSED ? SendStatus.CLOSED : SendStatus.BACK_PRESSURED,
+                    requestId);
+            sendAhead();
+        }
     }
 
     /** The second half of {@link #begin}. */

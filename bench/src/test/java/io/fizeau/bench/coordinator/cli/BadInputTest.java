@@ -61,7 +61,7 @@ class BadInputTest {
                 "run --suites TinyBenchmark --transports tcp-nio -- -jvmArgs -XX:+Nope   | 'Nope'",
                 "run --suites TinyBenchmark --transports tcp-nio --out /dev/null/runs    | /dev/null is not a directory",
                 "sweep --transports tcp-nio --out /dev/null/runs                         | /dev/null is not a directory",
-                "run --suites TinyBenchmark -- -p nope=1               | nope",
+                "run --suites TinyBenchmark --transports tcp-nio -- -p nope=1            | nope",
                 "run --impair loss=200%                               | loss",
                 "run --impair delay=-1ms                              | delay",
                 "run --impair noise=1                                 | noise",

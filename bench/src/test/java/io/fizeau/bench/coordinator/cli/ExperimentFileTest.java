@@ -317,7 +317,7 @@ class ExperimentFileTest {
 
         assertThat(DryRun.of(Path.of("..").toAbsolutePath().normalize(), command, example.toString(), "--out=" + home)
                         .plan())
-                .containsPattern("\\d+ rows?, .* about ");
+                .containsPattern("\\d+ rows?(,| in) .* about ");
     }
 
     private static boolean hasJdk(String version) throws IOException {

@@ -30,6 +30,8 @@ public final class FaultLayer implements TransformLayer {
     private static final Option<Boolean> IN_RECEIVER =
             Option.flag("receiver", false, "pause in the server's receives instead");
 
+    private static final Option<Boolean> ONCE =
+            Option.flag("once", false, "pause only in the first send of each connection");
     private static final Option<String> LOG =
             Option.text("log", "", "a file that gets the duration of each pause in nanoseconds, one per line");
 
@@ -48,7 +50,7 @@ public final class FaultLayer implements TransformLayer {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(ACTION, PAUSE_US, PERIOD_US, IN_RECEIVER, LOG);
+        return List.of(ACTION, PAUSE_US, PERIOD_US, IN_RECEIVER, ONCE, LOG);
     }
 
     @Override
@@ -67,11 +69,14 @@ public final class FaultLayer implements TransformLayer {
         private final long pauseNs;
         private final long periodNs;
         private final boolean isInReceiver;
+        private final boolean isOnce;
         private final String log;
+        private boolean hasPaused; // written by the pausing thread
         private long lastPauseStartNs = System.nanoTime(); // written by the pausing thread
 
         Injector(final Settings settings) {
             isInReceiver = settings.get(IN_RECEIVER);
+            isOnce = settings.get(ONCE);
             log = settings.get(LOG);
             action = settings.get(ACTION);
             pauseNs = settings.get(PAUSE_US) * 1_000L;
@@ -99,10 +104,11 @@ public final class FaultLayer implements TransformLayer {
         }
 
         private boolean isDue() {
-            return pauseNs > 0 && System.nanoTime() - lastPauseStartNs >= periodNs;
+            return pauseNs > 0 && !(isOnce && hasPaused) && System.nanoTime() - lastPauseStartNs >= periodNs;
         }
 
         private void pause() {
+            hasPaused = true;
             lastPauseStartNs = System.nanoTime();
             for (long elapsedNs = 0; elapsedNs < pauseNs; elapsedNs = System.nanoTime() - lastPauseStartNs) {
                 if (action == FaultAction.SLEEP) {
