@@ -274,6 +274,10 @@ def _draw_percentiles(ax: Axes, line: dict, marks: Sequence[Mark], has_band: boo
         ax.fill_between(x, low, high, color=line["colour"], alpha=0.12, linewidth=0)
     (solid,) = ax.plot(x[:certain], y[:certain], color=line["colour"], linestyle=dashes)
     ax.plot(x[max(0, certain - 1) :], y[max(0, certain - 1) :], color=line["colour"], linestyle=(0, (1, 1.5)))
+    # The dotted part has lost the line's dashes, so marks tell it from other lines of its colour.
+    marker = ("", "s", "^", "D")[line["style"] % 4]
+    if marker:
+        ax.plot(x[certain:], y[certain:], color=line["colour"], linestyle="", marker=marker, mfc="none")
     ax.plot(x[-1:], y[-1:], color=line["colour"], marker=".")  # the maximum
     if (kind == INVALID).any():
         _draw_crosses(ax, {}, x[-1:], y[-1:], np.array([INVALID]))

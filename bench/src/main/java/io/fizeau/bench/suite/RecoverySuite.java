@@ -45,7 +45,7 @@ final class RecoverySuite extends Suite {
                 .table(
                         "Loss recovery: per planted loss; model: what the default timers predict; messages delayed: those"
                                 + " that were lost or waited for it; extra bytes: those beyond those of the loss-free flow, without headers.",
-                        SuiteColumn.of("added latency", TIME),
+                        SuiteColumn.of("recovery time", TIME),
                         SuiteColumn.of("model", MODEL),
                         SuiteColumn.of("in RTTs", ROUND_TRIPS),
                         SuiteColumn.of("messages delayed", DELAYED).inAbridgedTable(),

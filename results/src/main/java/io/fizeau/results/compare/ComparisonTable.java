@@ -20,6 +20,9 @@ public final class ComparisonTable {
     public static final String LEGEND =
             "rank p: Wilcoxon if paired, else Mann-Whitney; delta: Cliff's; MDE: minimum detectable effect at 80 % power.";
 
+    /** The name of {@link MetricComparison#boundText}. */
+    static final String BOUND_HEADING = "worst case";
+
     private static final double MIN_DISPLAYED_P = 0.001;
 
     private ComparisonTable() {}
@@ -85,7 +88,7 @@ public final class ComparisonTable {
                 .filter(comparison -> comparison.checks().failOnRegression()
                         && !comparison.boundText().isEmpty())
                 .findFirst()
-                .map(comparison -> GridColumn.right(comparison.boundHeading()));
+                .map(comparison -> GridColumn.right(BOUND_HEADING));
     }
 
     static String intervalHeading(final List<MetricComparison> comparisons) {

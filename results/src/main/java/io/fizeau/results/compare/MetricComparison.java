@@ -14,9 +14,6 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -185,12 +182,7 @@ public record MetricComparison(
 
     /** Returns the heading of a column of intervals, such as {@code 95% CI}. */
     public String intervalHeading() {
-        return level(alpha) + " CI";
-    }
-
-    /** Returns the heading of a column of {@link #boundText}, such as {@code 99% bound}. */
-    public String boundHeading() {
-        return level(bounds.alpha()) + " bound";
+        return OutcomeText.level(alpha) + " CI";
     }
 
     /** Returns the worst change that the one-sided bound allows, such as {@code 4% slower}; empty without a test. */
@@ -226,15 +218,6 @@ public record MetricComparison(
                     return !isBeyondThreshold(assumed * factor) && !isBeyondThreshold(assumed / factor);
                 })
                 .findFirst();
-    }
-
-    private static String level(final double alpha) {
-        // Rounding must not overstate the level.
-        final BigDecimal percent = BigDecimal.valueOf(alpha)
-                .movePointRight(2)
-                .round(new MathContext(9))
-                .round(new MathContext(2, RoundingMode.UP));
-        return BigDecimal.valueOf(100).subtract(percent).stripTrailingZeros().toPlainString() + '%';
     }
 
     /** Returns the verdict with the change and its interval, such as {@code 7% slower (2-13%)}. */

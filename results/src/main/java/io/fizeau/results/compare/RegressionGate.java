@@ -47,11 +47,13 @@ public final class RegressionGate {
         if (comparison.verdict() == Verdict.PENDING) {
             return; // the incomplete run is one doubt for all its comparisons
         }
+        if (comparison.verdict().isTested() && comparison.isRequired()) {
+            thresholds.add(comparison.checks().gateThreshold());
+        }
         switch (comparison.gateOutcome()) {
             case PASSED, SKIPPED -> {
                 if (comparison.verdict().isTested() && comparison.isRequired()) {
                     passedCount++;
-                    thresholds.add(comparison.checks().gateThreshold());
                 }
             }
             case REGRESSED -> regressions.add("Worse: " + name + ": " + comparison.valuesText());
@@ -190,14 +192,28 @@ public final class RegressionGate {
         return lines;
     }
 
+    /** Returns how the gate decides, for a reader who has only the report; empty if it has tested nothing. */
+    public String rule() {
+        return thresholds.isEmpty()
+                ? ""
+                : "A row is worse if its whole confidence interval (CI) is beyond the threshold of " + thresholdText()
+                        + ". It passes if its worst case, a one-sided confidence bound, is within the threshold. The level of the"
+                        + " intervals is above 95% if there are several tests, so that all of them together have 95%.";
+    }
+
+    private String thresholdText() {
+        return thresholds.stream().map(NumberFormats::percent).collect(Collectors.joining(" or "));
+    }
+
     private String counts() {
         if (outcome() == GateOutcome.SKIPPED) {
             return NumberFormats.pluralize(unmeasuredCount, "benchmark") + " not measured";
         }
         final String compared = outcome() == GateOutcome.PASSED
                 ? NumberFormats.pluralize(passedCount, "confidence bound") + " excluded a regression beyond "
-                        + thresholds.stream().map(NumberFormats::percent).collect(Collectors.joining(" or "))
-                : regressions.size() + " worse, " + doubts.size() + " undecided, " + passedCount + " passed";
+                        + thresholdText()
+                : regressions.size() + " worse, " + doubts.size() + " undecided, " + passedCount + " passed"
+                        + (thresholds.isEmpty() ? "" : ", with a threshold of " + thresholdText());
         return unmeasuredCount == 0
                 ? compared
                 : compared + "; " + NumberFormats.pluralize(unmeasuredCount, "benchmark") + " not measured";
@@ -226,7 +242,8 @@ public final class RegressionGate {
         if (comparison.value().isLowerBound()) {
             return "the value is only a lower bound";
         }
-        return comparison.changeInWords() + ", and its " + comparison.boundHeading() + " of " + comparison.boundText()
+        return comparison.changeInWords() + ", and its " + ComparisonTable.BOUND_HEADING + " of "
+                + comparison.boundText()
                 + " does not exclude a regression beyond "
                 + NumberFormats.percent(comparison.checks().gateThreshold())
                 + (lacksPrecision(comparison) ? neededRounds(comparison) : "");

@@ -7,8 +7,11 @@ import io.fizeau.results.run.CorruptLogException;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkSample;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.ToDoubleBiFunction;
 
 /** The report section that shows how streams follow a changing rate: one chart for each scenario. Stateless. */
@@ -45,10 +48,18 @@ final class CapacitySection {
                 .mapToInt(fork -> fork.entry().round())
                 .min()
                 .orElse(0);
+        final Map<ScenarioMember, List<LinkSample>> samplesByMember = new LinkedHashMap<>();
+        scenario.members().forEach(member -> samplesByMember.put(member, samples(member, round, problems)));
+        final long lastMs = samplesByMember.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(LinkSample::endMs)
+                .max()
+                .orElse(0);
+        final long binMs = LinkSample.INTERVAL_MS * Math.max(1, (intervals(lastMs) - 1) / MAX_POINTS + 1);
         final List<ChartSeries> rates = new ArrayList<>();
         final List<ChartSeries> delays = new ArrayList<>();
         for (final ScenarioMember member : scenario.members()) {
-            final List<LinkSample> samples = samples(member, round, problems);
+            final List<LinkSample> samples = samplesByMember.getOrDefault(member, List.of());
             if (samples.isEmpty()) {
                 continue;
             }
@@ -57,7 +68,7 @@ final class CapacitySection {
                         "capacity",
                         Palette.NEUTRAL,
                         SeriesKind.MODEL,
-                        points(samples, (sample, ms) -> mbit(sample.capacityBytes(), ms))));
+                        points(samples, binMs, (sample, ms) -> mbit(sample.capacityBytes(), ms))));
             }
             final String name = member.name() + (evaluation.validity(member).isValid() ? "" : " (invalid)");
             final String colour = palette.colour(member.name());
@@ -66,13 +77,16 @@ final class CapacitySection {
                             name,
                             colour,
                             SeriesKind.MEASURED,
-                            points(samples, (sample, ms) -> mbit(sample.payloadBytes(), ms)))
+                            points(samples, binMs, (sample, ms) -> mbit(sample.payloadBytes(), ms)))
                     .inRow(row));
             delays.add(new ChartSeries(
                             name,
                             colour,
                             SeriesKind.MEASURED,
-                            points(samples, (sample, ms) -> NS_PER_US * sample.queueDelaySumUs() / sample.packets()))
+                            points(
+                                    samples,
+                                    binMs,
+                                    (sample, ms) -> NS_PER_US * sample.queueDelaySumUs() / sample.packets()))
                     .inRow(row));
         }
         final ChartAxis time = new ChartAxis("time (s)", AxisUnit.NUMBER, AxisScale.LINEAR);
@@ -109,22 +123,28 @@ final class CapacitySection {
         return List.of();
     }
 
-    /** Merges neighbours, and returns a point in the middle of each interval. The function takes its duration in milliseconds. */
+    /**
+     * Merges the samples into bins, and returns a point in the middle of each, so that all lines have the same times. The
+     * function takes a merged sample and its duration in milliseconds.
+     */
     private static List<ChartPoint> points(
-            final List<LinkSample> samples, final ToDoubleBiFunction<LinkSample, Long> value) {
-        final int step = (samples.size() - 1) / MAX_POINTS + 1;
+            final List<LinkSample> samples, final long binMs, final ToDoubleBiFunction<LinkSample, Long> value) {
+        final Map<Long, LinkSample> bins = new TreeMap<>();
+        samples.forEach(sample -> bins.merge(
+                Math.max(0, intervals(sample.endMs()) - 1) * LinkSample.INTERVAL_MS / binMs, sample, LinkSample::plus));
         final List<ChartPoint> points = new ArrayList<>();
         long startMs = 0;
-        for (int i = 0; i < samples.size(); i += step) {
-            final LinkSample merged = samples.subList(i, Math.min(samples.size(), i + step)).stream()
-                    .reduce(LinkSample::plus)
-                    .orElseThrow();
+        for (final Map.Entry<Long, LinkSample> bin : bins.entrySet()) {
             points.add(ChartPoint.at(
-                    (startMs + merged.endMs()) / 2.0 / MS_PER_SECOND,
-                    value.applyAsDouble(merged, merged.endMs() - startMs)));
-            startMs = merged.endMs();
+                    (bin.getKey() + 0.5) * binMs / MS_PER_SECOND,
+                    value.applyAsDouble(bin.getValue(), bin.getValue().endMs() - startMs)));
+            startMs = bin.getValue().endMs();
         }
         return points;
+    }
+
+    private static long intervals(final long timeMs) {
+        return Math.round((double) timeMs / LinkSample.INTERVAL_MS);
     }
 
     private static double mbit(final long bytes, final long durationMs) {

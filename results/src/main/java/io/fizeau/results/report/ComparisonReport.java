@@ -4,14 +4,20 @@ import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.NamedRun;
 import io.fizeau.results.compare.RunComparison;
 import io.fizeau.results.document.Document;
+import io.fizeau.results.run.Manifest;
 import io.fizeau.results.table.AlignedTable;
 import io.fizeau.results.table.AlignedTable.Section;
 import io.fizeau.results.table.MultiRunTable;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The HTML report of a comparison of runs: the terminal's tables, charts of each scenario, and the manifests. Stateless. */
 public final class ComparisonReport {
+    /** Further commands are only in the manifests. */
+    private static final int MAX_COMMANDS = 4;
+
     private ComparisonReport() {}
 
     /**
@@ -23,6 +29,14 @@ public final class ComparisonReport {
         final MultiRunTable table = new MultiRunTable(evaluation);
         final PageBuilder page = new PageBuilder();
         final Document document = table.document(true);
+        evaluation.runs().stream()
+                .map(run -> run.run().manifest())
+                .collect(Collectors.toMap(
+                        Manifest::commandLine, each -> each, (first, any) -> first, LinkedHashMap::new))
+                .values()
+                .stream()
+                .limit(MAX_COMMANDS)
+                .forEach(page::command);
         page.section("verdicts", "Verdicts");
         if (evaluation.checks().failOnRegression()) {
             page.gate(evaluation.gate());

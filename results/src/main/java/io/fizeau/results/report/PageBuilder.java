@@ -7,6 +7,8 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.ShellCommand;
+import io.fizeau.results.run.Manifest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,6 +88,15 @@ final class PageBuilder {
         }
     }
 
+    /** Adds the command that made a run, if it is known. */
+    void command(final Manifest manifest) {
+        if (!manifest.commandLine().isEmpty()) {
+            body.append("<p class=\"command\">")
+                    .append(HtmlText.escape("fizeau " + ShellCommand.quoted(manifest.commandLine())))
+                    .append("</p>\n");
+        }
+    }
+
     /** Adds a highlighted warning. */
     void warning(final String text) {
         body.append("<p class=\"warning\">").append(HtmlText.escape(text)).append("</p>\n");
@@ -97,6 +108,7 @@ final class PageBuilder {
         body.append("<div class=\"gate ").append(cssClass(gate.outcome())).append("\">");
         paragraph(lines.get(0));
         list(lines.subList(1, lines.size()));
+        paragraph(gate.rule());
         body.append("</div>\n");
     }
 

@@ -26,6 +26,7 @@ public final class RunReport {
         final Palette palette = new Palette(List.of(evaluation));
         final RunCharts charts = new RunCharts(evaluation, palette);
 
+        page.command(run.manifest());
         page.section("results", "Results");
         if (!run.manifest().complete()) {
             page.warning("INCOMPLETE: "

@@ -3,6 +3,8 @@ package io.fizeau.results.report;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
+import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.CorruptLogException;
 import io.fizeau.results.run.ForkResult;
@@ -11,6 +13,8 @@ import io.fizeau.results.run.SequenceEventKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /** The report section with a time-sequence chart of one recovery for each row. Stateless. */
 final class SequenceSection {
@@ -19,6 +23,7 @@ final class SequenceSection {
 
     private static final int MAX_POINTS = 200;
 
+    private static final double NS_PER_US = 1e3;
     private static final double US_PER_MS = 1e3;
     private static final String LOSS_COLOUR = "#EE3377";
 
@@ -37,7 +42,8 @@ final class SequenceSection {
                 "recovery",
                 "Recovery from one loss",
                 "Each chart shows the median recovery of a row's median fork. Without loss, a response follows its"
-                        + " packet by one round trip. Responses above each other waited for the lost packet, and a retransmission"
+                        + " packet by one round trip. The shaded time is how much later the response to the lost message came."
+                        + " Responses above each other waited for the lost packet, and a retransmission"
                         + " lifts the packets above the responses.",
                 groups);
     }
@@ -71,7 +77,9 @@ final class SequenceSection {
                         new ChartAxis("time since the loss (ms)", AxisUnit.NUMBER, AxisScale.LINEAR),
                         new ChartAxis("payload (bytes)", AxisUnit.NUMBER, AxisScale.LINEAR),
                         List.of(),
-                        series(fork.latencies().sequence(), palette.colour(member.name())).stream()
+                        Stream.concat(
+                                        series(fork.latencies().sequence(), palette.colour(member.name())).stream(),
+                                        recoveryTime(fork))
                                 .map(line -> line.inRow(evaluation.rowIndex(member.key())))
                                 .toList()));
             } catch (final CorruptLogException e) {
@@ -80,6 +88,20 @@ final class SequenceSection {
         }
         charts.removeIf(chart -> !chart.isDrawable());
         return charts;
+    }
+
+    /** Shades the time from when the lost message's response was due until it arrived. */
+    private static Stream<ChartSeries> recoveryTime(final ForkResult fork) {
+        final double dueNs = ForkMetrics.secondary(fork, "recovery:rtt");
+        final double timeNs = ForkMetrics.secondary(fork, "recovery:time");
+        return Stream.of(new ChartSeries(
+                        "recovery time, " + NumberFormats.duration(timeNs),
+                        Palette.NEUTRAL,
+                        SeriesKind.INTERVALS,
+                        DoubleStream.of(dueNs, dueNs + timeNs)
+                                .mapToObj(ns -> ChartPoint.at(Math.rint(ns / NS_PER_US) / US_PER_MS, Double.NaN))
+                                .toList()))
+                .filter(any -> dueNs > 0 && timeNs > 0);
     }
 
     private static List<ChartSeries> series(final List<SequenceEvent> events, final String colour) {

@@ -16,6 +16,9 @@ public record LinkSample(long endMs, long capacityBytes, long payloadBytes, long
     /** The end of the file's name. */
     public static final String FILE_SUFFIX = "link.csv";
 
+    /** The intended length of an interval. */
+    public static final long INTERVAL_MS = 100;
+
     /** The first line of the file. */
     public static final String CSV_HEADER = "endMs,capacityBytes,payloadBytes,packets,queueDelaySumUs";
 

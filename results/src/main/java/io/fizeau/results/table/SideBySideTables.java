@@ -240,7 +240,7 @@ final class SideBySideTables {
                 == Collections.frequency(
                         columnsOfRuns, columnOfRun.apply(cells.get(0).run()));
         return (low.equals(high) ? low : low + " to " + high)
-                + (isInAllRuns ? "" : " in " + valid.size())
+                + (isInAllRuns ? "" : " in " + NumberFormats.pluralize(valid.size(), "run"))
                 + (hasWideRange
                         ? " (forks "
                                 + extremes.withGeometricMean(valid.get(valid.size() - 1)
@@ -294,7 +294,7 @@ final class SideBySideTables {
         return cells.stream().flatMap(cell -> cell.paired().stream());
     }
 
-    /** Returns a text such as {@code slower in 2, unclear in 1}, with the most frequent verdict first. */
+    /** Returns a text such as {@code slower in 2 runs, unclear in 1 run}, with the most frequent verdict first. */
     static String verdicts(final List<Cell> cells) {
         return comparisons(cells)
                 .map(each -> isUnclear(each) ? Verdict.INCONCLUSIVE.label() : each.verdictText())
@@ -302,7 +302,7 @@ final class SideBySideTables {
                 .entrySet()
                 .stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .map(count -> count.getKey() + " in " + count.getValue())
+                .map(count -> count.getKey() + " in " + NumberFormats.pluralize(count.getValue(), "run"))
                 .collect(Collectors.joining(", "));
     }
 

@@ -145,7 +145,13 @@ final class SuiteTable {
     static List<SuiteColumn> columns(
             final RunEvaluation evaluation, final List<Scenario> scenarios, final boolean isFull) {
         final SuiteDescriptor suite = scenarios.get(0).suite();
+        // Over a lossy link, the messages that wait for a retransmission can all lie beyond p99.
+        final boolean showsLosses = showsTail(suite)
+                && suite.primaryMetrics().contains(Metrics.P99)
+                && scenarios.stream()
+                        .anyMatch(scenario -> LinkParameter.of(scenario.key()).hasRandomLoss());
         final List<Metric> keyMetrics = Stream.of(
+                        Stream.of(Metrics.P999).filter(any -> showsLosses),
                         scenarios.stream().flatMap(scenario -> scenario.primaryMetrics().stream()),
                         scenarios.stream().map(evaluation::leadMetric),
                         evaluation.checks().selectedMetrics().stream()
@@ -170,7 +176,10 @@ final class SuiteTable {
         }
         final List<SuiteColumn> linkColumns = linkColumns(scenarios, isFull);
         declaredColumns.addAll(linkColumns);
-        if (!isFull && linkColumns.isEmpty() && suite.columns().stream().noneMatch(SuiteColumn::abridged)) {
+        if (!isFull
+                && !showsLosses
+                && linkColumns.isEmpty()
+                && suite.columns().stream().noneMatch(SuiteColumn::abridged)) {
             declaredColumns.add(SuiteColumn.CPU);
         }
         final Set<String> presentMetricIds = declaredColumns.stream()
@@ -213,10 +222,13 @@ final class SuiteTable {
                 .toList();
     }
 
+    private static boolean showsTail(final SuiteDescriptor suite) {
+        return suite.loop() == LoadModel.OPEN && suite.columns().stream().noneMatch(SuiteColumn::abridged);
+    }
+
     /** A percentile under load says nothing about pauses that are too rare for it, or for the measured time. */
     private static boolean qualifiesTail(final SuiteDescriptor suite, final SuiteColumn column) {
-        return suite.loop() == LoadModel.OPEN
-                && suite.columns().stream().noneMatch(SuiteColumn::abridged)
+        return showsTail(suite)
                 && List.of(Metrics.MAX.id(), Metrics.MEASURED_TIME.id())
                         .contains(column.metrics().get(0).id());
     }

@@ -128,7 +128,7 @@ final class SweepDocument {
             grid.add(
                     List.of(
                             NumberFormats.rate(point.ratePerSecond()),
-                            NumberFormats.count(point.achievedPerSecond().value()),
+                            NumberFormats.rate(point.achievedPerSecond().value()),
                             point.p50Ns().text(),
                             point.p99Ns().text(),
                             point.p999Ns().text(),

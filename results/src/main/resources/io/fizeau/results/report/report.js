@@ -5,16 +5,28 @@
 (() => {
   const DASHES = [[], [7, 4], [10, 3, 2, 3], [14, 5], [4, 2]];
   const DOTS = [2, 3];
+  // The paths of marks, from their centre, for a radius. A dotted line has lost its dashes, so it gets the marks of its style.
+  const CROSS = r => `m${-r} ${-r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
+  const MARKS = [
+    () => '',
+    r => `m${-r} ${-r}h${2 * r}v${2 * r}h${-2 * r}z`,
+    r => `m0 ${-r}l${r} ${2 * r}h${-2 * r}z`,
+    r => `m0 ${-r}l${r} ${r}l${-r} ${r}l${-r} ${-r}z`,
+  ];
   const LIGHT = {'--background': '#fff', '--panel': '#fff', '--text': '#000', '--muted': '#444', '--border': '#ccc'};
   const [INVALID, VALID, UNCERTAIN, UNSUSTAINED] = [0, 1, 2, 3]; // PointKind
   const charts = JSON.parse(document.getElementById('data').textContent);
   // [x, y] abbreviates a single valid value.
   charts.forEach(chart => chart.lines.forEach(line => line.marks.forEach(mark => mark.length === 2 && mark.push(mark[1], mark[1], VALID))));
+  // A chart against the offered rate rounds all rates as the table of a sweep does.
+  charts.filter(chart => chart.x.unit === 'count').flatMap(chart => [chart.x, chart.y]).filter(axis => axis.unit === 'count')
+    .forEach(axis => { axis.unit = 'rate'; });
   const dashOf = line => ['measured', 'errorbars'].includes(line.kind) ? DASHES[line.style % DASHES.length]
     : line.kind === 'model' ? [3, 4] : [];
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const plots = [];
-  let printing = false;
+  // The size of the charts on paper or in an image, where they have light colours; null on the screen.
+  let fixedSize = null;
 
   // Formats numbers as the tables do: three significant digits and a scaled unit.
   const formatNumber = v => {
@@ -29,7 +41,10 @@
   const FORMAT = {
     time: v => v === 0 ? '0 ns' : formatScaled(v, [[1e9, ' s', 1e9], [1e6, ' ms', 1e6], [1e3, ' us', 1e3], [1, ' ns', 1]]),
     count: v => v === 0 ? '0' : formatScaled(v, [[1e9, 'G', 1e9], [1e6, 'M', 1e6], [1e4, 'k', 1e3], [1, '', 1]]),
-    percent: v => String(Number(v.toPrecision(9))) + ' %',
+    // Near 100, the digits that matter are those of the rest.
+    percent: v => Number(v > 99 && v < 100 ? v.toFixed(1 - Math.floor(Math.log10(100 - v))) : v.toPrecision(3)) + ' %',
+    // An offered rate has up to four digits.
+    rate: v => v >= 1e6 ? Number((v / 1e6).toPrecision(4)) + 'M' : v >= 1e4 ? Number((v / 1e3).toPrecision(4)) + 'k' : String(Number(v.toPrecision(4))),
     bytes: v => v === 0 ? '0 B' : formatScaled(v, [[1e9, ' GB', 1e9], [1e6, ' MB', 1e6], [1e4, ' kB', 1e3], [1, ' B', 1]]),
     mbit: formatNumber,
     ratio: formatNumber,
@@ -40,7 +55,7 @@
   const yTickUnit = (unit, ticks) => unit === 'number' && ticks.some(v => Math.abs(v) >= 1e5) ? 'count' : unit;
   const formatTick = (unit, v) => FORMAT[unit](v).replace(/(\.\d*?)0+(?=\D|$)/, '$1').replace(/\.(?=\D|$)/, '');
   // Axis label suffixes. Other quantities have their unit on each tick instead.
-  const UNITS = {count: '1/s', mbit: 'Mbit/s'};
+  const UNITS = {count: '1/s', rate: '1/s', mbit: 'Mbit/s'};
 
   const SCALES = {
     linear: {to: v => v, from: v => v},
@@ -55,23 +70,25 @@
     if (scale === 'percentile') {
       const ticks = [0, Math.log10(2)];
       for (let decade = 1; decade <= max; decade++) ticks.push(decade);
+      if (ticks.filter(v => v >= min).length < 2) return linearTicks(min, max, maxTicks / 1.5);
       // On a narrow chart, omit the labels that would overlap, from p99 outwards.
-      const pxPerDecade = u.bbox.width / devicePixelRatio / max;
+      const pxPerDecade = u.bbox.width / devicePixelRatio / (max - min);
       const fits = (a, b) => Math.abs(a - b) * pxPerDecade > 32 + 3.5 * (a + b);
       const kept = ticks.filter(v => v === 2);
       for (const v of [...ticks.filter(v => v > 2), ...ticks.filter(v => v < 2).reverse()]) {
         if (v <= max && kept.every(other => fits(v, other))) kept.push(v);
       }
-      return kept.sort((a, b) => a - b);
+      return kept.filter(v => v >= min).sort((a, b) => a - b);
     }
     if (scale === 'names') {
       const step = Math.max(1, Math.ceil(names.length / Math.max(1, maxTicks)));
-      return names.map((_, i) => i).filter(i => i % step === 0);
+      return names.map((_, i) => i).filter(i => i % step === 0 && i >= min && i <= max);
     }
-    if (axis === 0 && (scale === 'log' || positions.length <= 12)) {
+    const visible = positions.filter(v => v >= min && v <= max);
+    if (axis === 0 && (scale === 'log' || positions.length <= 12) && visible.length >= Math.min(2, positions.length)) {
       // One tick per measured value, except where labels would overlap.
       const minDistance = (max - min) * 58 * devicePixelRatio / u.bbox.width;
-      return positions.reduce((kept, v) => kept.length && v - kept[kept.length - 1] < minDistance ? kept : [...kept, v], []);
+      return visible.reduce((kept, v) => kept.length && v - kept[kept.length - 1] < minDistance ? kept : [...kept, v], []);
     }
     if (scale === 'log') {
       if (max - min < 0.5) return linearTicks(10 ** min, 10 ** max, maxTicks).map(Math.log10);
@@ -96,14 +113,14 @@
 
   // Each row has a fixed colour, which is lightened or darkened if its contrast with the background is too low.
   const cssVariable = name =>
-    printing ? LIGHT[name] : getComputedStyle(document.documentElement).getPropertyValue(name).trim();
+    fixedSize ? LIGHT[name] : getComputedStyle(document.documentElement).getPropertyValue(name).trim();
   const rgb = hex => [1, 3, 5].map(i => parseInt(hex.slice(i, i + 2), 16));
   const luminance = colour => {
     const [r, g, b] = colour.map(c => (c /= 255) <= 0.03928 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4);
     return 0.2126 * r + 0.7152 * g + 0.0722 * b;
   };
   const contrastColour = (hex, alpha = 1) => {
-    const isDark = dark.matches && !printing;
+    const isDark = dark.matches && !fixedSize;
     const background = isDark ? 0.016 : 0.91;
     // Black would become the grey of the models.
     let colour = rgb(isDark && hex === '#000000' ? '#e6e6e3' : hex);
@@ -140,13 +157,42 @@
     });
     container.append(table);
     parent.append(container);
+    stackIfTooWide(container);
   };
 
-  // Returns a path builder for uPlot that draws a cross at each of the given points.
-  const crosses = indices => (u, series) => {
-    const r = 4 * devicePixelRatio;
+  // Returns a path builder for uPlot that draws a mark at each of the given points.
+  const marksAt = (indices, mark) => (u, series) => {
+    const {left, top, width, height} = u.bbox;
     const centres = indices.map(i => `${u.valToPos(u.data[0][i], 'x', true)} ${u.valToPos(u.data[series][i], 'y', true)}`);
-    return {stroke: new Path2D(centres.map(at => `M${at}m${-r} ${-r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`).join(''))};
+    return {
+      stroke: new Path2D(centres.map(at => `M${at}${mark(4 * devicePixelRatio)}`).join('')),
+      clip: new Path2D(`M${left} ${top}h${width}v${height}h${-width}z`),
+    };
+  };
+
+  // Saves a figure or a horizontal chart. The function returns its picture, once the charts are drawn in light colours.
+  const save = async (element, picture) => {
+    setFixedSize({width: IMAGE.width - 2 * IMAGE.margin, height: IMAGE.plotHeight});
+    try {
+      await new Promise(requestAnimationFrame);
+      const [title, caption] = element.querySelector('figcaption')?.childNodes ?? [document.querySelector('h1')];
+      const entries = [...element.querySelectorAll('.legend [aria-pressed=true]')];
+      saveImage({
+        title: title.textContent,
+        caption: caption?.textContent ?? '',
+        picture: await picture(),
+        legend: await Promise.all(entries.map(async entry => [await imageOfSvg(entry.firstChild), entry.children[1].textContent])),
+      });
+    } finally {
+      setFixedSize(null);
+    }
+  };
+  const addTools = (after, picture) => {
+    const tools = document.createElement('div');
+    tools.className = 'tools';
+    after.after(tools);
+    addButton(tools, 'save', 'Save as image', () => save(after.closest('figure') ?? after, picture));
+    return tools;
   };
 
   const draw = (figure, chart) => {
@@ -168,6 +214,8 @@
     const column = (marks, i) => marks.map(mark => mark ? (isPlottable(mark[i]) ? y.to(mark[i]) : null) : mark);
 
     const formatX = i => chart.names ? chart.names[Math.round(xValues[i])] : FORMAT[chart.x.unit](xValues[i]);
+    const isCurve = chart.x.scale === 'percentile';
+    const markOf = line => isCurve ? MARKS[line.style % MARKS.length] : MARKS[0];
     const formatMark = mark => {
       if (!mark) return '';
       const text = FORMAT[chart.y.unit];
@@ -192,7 +240,6 @@
       const stroke = () => contrastColour(line.colour);
       const isLine = ['measured', 'errorbars'].includes(line.kind);
       const isDense = line.marks.length > 30;
-      const isCurve = chart.x.scale === 'percentile';
       const width = isLine && !isDense ? 2 : 1.5;
       // A percentile curve is dotted from its first uncertain mark on, and has no band there.
       const dottedFrom = isCurve ? Math.min(...indices(UNCERTAIN)) : Infinity;
@@ -211,6 +258,8 @@
       if (dottedFrom < Infinity) {
         data.push(column(marksByLine[n].map((mark, i) => i >= dottedFrom ? mark : undefined), 1));
         series.push({stroke, width, dash: DOTS.map(length => length * devicePixelRatio), points: {show: false}});
+        data.push(data.at(-1));
+        series.push({stroke, width: 1.5, paths: marksAt(indices(UNCERTAIN), markOf(line)), points: {show: false}});
       } else if (indices(UNCERTAIN).length > 0) {
         data.push(column(marksByLine[n], 1));
         series.push({
@@ -221,16 +270,13 @@
       const crossed = [...indices(INVALID), ...indices(UNSUSTAINED)];
       if (crossed.length > 0) {
         data.push(column(marksByLine[n], 1));
-        series.push({stroke, width: 1.5, paths: crosses(crossed), points: {show: false}});
+        series.push({stroke, width: 1.5, paths: marksAt(crossed, CROSS), points: {show: false}});
       }
       seriesRanges.push([first, series.length]);
     });
 
     const plot = figure.querySelector('.plot');
-    const plotSize = () => {
-      const width = printing ? 660 : plot.clientWidth;
-      return {width, height: width < 500 ? 270 : 340};
-    };
+    const plotSize = () => fixedSize ?? {width: plot.clientWidth, height: plot.clientWidth < 500 ? 270 : 340};
     const axis = (spec, overrides) => ({
       label: spec.label + (UNITS[spec.unit] ? ', ' + UNITS[spec.unit] : ''),
       stroke: () => cssVariable('--text'), font: '12px system-ui, sans-serif', labelFont: '12px system-ui, sans-serif',
@@ -263,7 +309,8 @@
       u.ctx.fillStyle = contrastColour(line.colour, 0.2);
       for (let i = 0; i + 1 < line.marks.length; i += 2) {
         const [left, right] = [i, i + 1].map(j => u.valToPos(x.to(line.marks[j][0]), 'x', true));
-        u.ctx.fillRect(left, u.bbox.top, right - left, u.bbox.height);
+        const [from, to] = [left, right].map(at => Math.min(Math.max(at, u.bbox.left), u.bbox.left + u.bbox.width));
+        u.ctx.fillRect(from, u.bbox.top, to - from, u.bbox.height);
       }
       u.ctx.restore();
     });
@@ -312,16 +359,18 @@
       ...chart.lines.filter(line => line.kind === 'reference').flatMap(line => line.marks.map(mark => mark[1])),
       ...stackedBars(() => true).flatMap(bar => bar.slice(2)),
     ].filter(isPlottable).map(y.to);
-    const xRange = (min, max) => chart.x.scale === 'percentile' ? [0, max + 0.1]
-      : chart.names && chart.lines.some(line => line.kind !== 'measured') ? [-0.5, chart.names.length - 0.5] : pad(min, max, 0.04);
+    const wholeRange = isCurve ? [0, positions.at(-1) + 0.1]
+      : chart.names && chart.lines.some(line => line.kind !== 'measured') ? [-0.5, chart.names.length - 0.5]
+      : pad(positions[0], positions.at(-1), 0.04);
+    let xRange = wholeRange;
     const u = new uPlot({
       ...plotSize(),
       // The right margin holds half of the last tick label.
       padding: [null, 34, null, null],
       legend: {show: false},
-      cursor: {drag: {x: false, y: false}, points: {show: false}},
+      cursor: {drag: {x: false, y: false}, points: {show: false}, bind: {mousedown: () => null, dblclick: () => null}},
       scales: {
-        x: {time: false, range: (_, min, max) => xRange(min, max)},
+        x: {time: false, range: () => xRange},
         y: {range: (_, min, max) => min === null ? [0, 1] : pad(Math.min(min, ...covered), Math.max(max, ...covered), 0.05)},
       },
       axes: [
@@ -339,6 +388,18 @@
       series, bands,
       hooks: {setCursor: [updateLegend], drawAxes: [shadeIntervals, drawShapes]},
     }, data, plot);
+
+    const tools = addTools(legend, () => u.ctx.canvas);
+    const zoom = range => {
+      xRange = range;
+      u.setScale('x', {min: range[0], max: range[1]});
+      reset.hidden = range === wholeRange;
+      hint.hidden = !reset.hidden;
+    };
+    const reset = addButton(tools, 'reset', 'Reset zoom', () => zoom(wholeRange));
+    const hint = tools.appendChild(Object.assign(document.createElement('span'), {textContent: 'Drag across the chart to zoom.'}));
+    reset.hidden = true;
+    onDrag(u, zoom);
 
     legend.append(cursorLabel);
     entries.forEach(entry => {
@@ -359,7 +420,11 @@
       path.setAttribute('stroke-opacity', {intervals: 0.3, events: 0.5}[line.kind] || 1);
       path.setAttribute('stroke-dasharray', isTick ? '' : dashOf(line).join(' '));
       paint(path, 'stroke', line.colour);
-      swatch.append(path);
+      const mark = document.createElementNS('http://www.w3.org/2000/svg', 'path');
+      mark.setAttribute('d', 'M15 5' + markOf(line)(4));
+      mark.setAttribute('fill', 'none');
+      paint(mark, 'stroke', line.colour);
+      swatch.append(path, mark);
       const name = document.createElement('span');
       name.textContent = line.name;
       button.append(swatch, name, entry.output);
@@ -384,9 +449,9 @@
 
     const fit = () => {
       const size = plotSize();
-      if (size.width > 0 && size.width !== u.width) u.setSize(size);
+      if (size.width > 0 && (size.width !== u.width || size.height !== u.height)) u.setSize(size);
     };
-    new ResizeObserver(() => printing || fit()).observe(plot);
+    new ResizeObserver(() => fixedSize || fit()).observe(plot);
     plots.push({u, chart, positions, own: seriesRanges, redraw: () => { fit(); u.redraw(false); }});
   };
 
@@ -425,9 +490,15 @@
     painted.forEach(apply => apply());
     plots.forEach(plot => plot.redraw());
   };
+  const setFixedSize = size => {
+    fixedSize = size;
+    redrawAll();
+  };
   drawVisible(document);
+  document.querySelectorAll('.horizontal').forEach(chart => addTools(chart, () => imageOfSvg(chart.querySelector('.beside'))));
+  document.querySelectorAll('.wide').forEach(stackIfTooWide);
   dark.addEventListener('change', redrawAll);
-  addEventListener('beforeprint', () => { printing = true; redrawAll(); });
-  addEventListener('afterprint', () => { printing = false; redrawAll(); });
+  addEventListener('beforeprint', () => setFixedSize({width: 660, height: 340}));
+  addEventListener('afterprint', () => setFixedSize(null));
   window.fizeau = {plots, contrastColour};
 })();

@@ -113,7 +113,7 @@ class RegressionGateTest {
                 RunEvaluation.of(RunReader.read(run)).comparisons().get(0);
 
         assertThat(p50.ratio().high()).isGreaterThan(p50.bounds().high());
-        assertThat(execute("show", run).out()).contains("97.5% bound", p50.boundText());
+        assertThat(execute("show", run).out()).contains("worst case", p50.boundText());
         assertThat(execute("show", run, "--threshold=" + (100 * p50.bounds().high() - 99.99) + '%')
                         .status())
                 .isZero();

@@ -79,14 +79,15 @@ class SeveralRunsTest {
         assertThat(outcome.status()).isZero();
         assertThat(outcome.out())
                 .containsPattern("tcp-nio +10.0 us .*20.0 us \\(2.00\\) .*30.0 us \\(3.00\\)")
-                .containsPattern("2.0x slower .*2.0x slower .*10% slower\\? +slower in 2,\\s+unclear in 1");
+                .containsPattern("2.0x slower .*2.0x slower .*10% slower\\? +slower in 2 runs,\\s+unclear in 1 run");
     }
 
     @Test
     void shouldLeadWithRunsThatContradictEachOther() {
         assertThat(execute("compare", run("a", 10_000, 2), run("b", 10_000, 0.5))
                         .out())
-                .containsSubsequence("1 contradicted", "udp (Round trip, 32 B) is slower in 1, faster in 1.", "runs ");
+                .containsSubsequence(
+                        "1 contradicted", "udp (Round trip, 32 B) is slower in 1 run, faster in 1 run.", "runs ");
     }
 
     /** Returns a copy of a packed run that has another label and CPU. */
@@ -110,7 +111,7 @@ class SeveralRunsTest {
         assertThat(execute("compare", "Intel Xeon Platinum=" + run, "AMD EPYC 7R13 48-Core=" + copy(run))
                         .out()
                         .lines())
-                .anyMatch(line -> line.matches(".* 2.4x slower .* 2.4x slower +slower in 2"))
+                .anyMatch(line -> line.matches(".* 2.4x slower .* 2.4x slower +slower in 2 runs"))
                 .hasSizeLessThanOrEqualTo(40)
                 .allMatch(line -> line.length() <= 100);
     }
@@ -123,7 +124,7 @@ class SeveralRunsTest {
 
         String text = execute("compare", directory).out();
 
-        assertThat(text).contains("slower in " + count + "\n");
+        assertThat(text).contains("slower in " + count + " runs\n");
         assertThat(text.lines()).hasSizeLessThan(20).allMatch(line -> line.length() <= 100);
         assertThat(text.contains("10.0 us to 19.9 us") && text.contains("2.0x to 3.0x slower"))
                 .isEqualTo(count == 100);
@@ -163,11 +164,11 @@ class SeveralRunsTest {
         Path b = other.write();
 
         assertThat(execute("compare", a, b).out())
-                .containsPattern("vs tcp-nio .*slower in 1\n +vs uds .*faster in 1\n")
+                .containsPattern("vs tcp-nio .*slower in 1 run\n +vs uds .*faster in 1 run\n")
                 .contains("--baseline selects one")
                 .doesNotContain("contradicted");
         assertThat(execute("compare", a, b, "--baseline=tcp-nio").out())
-                .contains("slower in 2")
+                .contains("slower in 2 runs")
                 .doesNotContain("--baseline");
         assertThat(execute("compare", a, b, "--baseline=uds").out()).contains("The selected baseline is not in a.");
         assertThat(execute("compare", a, b, "--baseline=shm").status()).isEqualTo(ExitStatus.BAD_INPUT);
@@ -179,7 +180,7 @@ class SeveralRunsTest {
                 builder("b", 10_000, 3, 0).tck(1, "FAILED", "shouldKeepOrder").write();
 
         assertThat(execute("compare", run("a", 10_000, 2), invalid).out())
-                .containsPattern("udp +20.0 us +2.0x slower +invalid +slower in 1, invalid in 1")
+                .containsPattern("udp +20.0 us +2.0x slower +invalid +slower in 1 run, invalid in 1 run")
                 .contains("udp (Round trip, 32 B) in b: conformance tests failed");
     }
 
@@ -194,7 +195,7 @@ class SeveralRunsTest {
 
         assertThat(outcome.status()).isZero();
         assertThat(outcome.out())
-                .contains("slower in 2", "topology LOOPBACK in a")
+                .contains("slower in 2 runs", "topology LOOPBACK in a")
                 .doesNotContain("(9.00)");
         assertThat(execute("compare", a, b, "--force").out()).contains("(9.00)");
         assertThat(execute("compare", a, b, "--format=csv").errors()).hasSize(1);

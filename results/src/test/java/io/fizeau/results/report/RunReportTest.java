@@ -153,7 +153,9 @@ class RunReportTest {
     void shouldBlockRequestsWithContentSecurityPolicy() throws IOException {
         final String html = html(ReportFixture.fullRun(temp.resolve("run"), 1));
 
-        assertThat(html).contains("content=\"default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-");
+        assertThat(html)
+                .contains(
+                        "content=\"default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src 'sha256-");
         assertThat(html).doesNotContainPattern("(src|href)=\"?(https?:)?//");
         assertThat(html).contains("Permission is hereby granted, free of charge");
     }

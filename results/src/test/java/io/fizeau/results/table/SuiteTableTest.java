@@ -55,7 +55,7 @@ class SuiteTableTest {
         String abridged = RunResults.read(builder.write()).summaryText().replaceAll("\\s+", " ");
 
         assertThat(abridged)
-                .contains("added latency messages delayed", "23.0 ms 23")
+                .contains("recovery time messages delayed", "23.0 ms 23")
                 .doesNotContain("20.0 ms");
     }
 
