@@ -11,8 +11,6 @@ DIRECTORY = Path(__file__).resolve().parents[1] / "docs" / "figures"
 # The run, the rows, the kind of chart and the panels per line of each figure.
 FIGURES = {
     "round-trip": ("overview", "suite == 'roundtrip'", "values", 1),
-    "stacks/round-trip": ("stacks", "suite == 'roundtrip'", "values", 1),
-    "uring/round-trip": ("uring", "suite == 'roundtrip'", "values", 1),
     "recovery-and-model": ("recovery", "suite == 'recovery'", "recovery", 1),
     "goodput-and-loss": ("links", "suite == 'throughput'", "goodput", 1),
     "competing-flow": ("competing", "suite == 'competing'", "competing", 1),

@@ -1,5 +1,5 @@
 # The default preset of a run that selects anything. It also supplies whatever another preset omits.
-# To change it, copy it and use --preset FILE. See docs/how-to/experiments.md#presets.
+# To change it, copy it and use --preset FILE. See docs/experiments.md#presets.
 suites: [roundtrip, openloop, throughput]
 impairedSuites: [roundtrip, openloop, throughput, blackout] # the suites of a run with --impair
 rounds: 6 # a verdict needs at least 4
@@ -20,7 +20,7 @@ perSuite:
     rounds: 4
     warmup: 4s # most of the JDK's TLS code is not yet compiled after one second
 
-  # A long link lengthens the times of a preset: see docs/methodology/emulated-links.md#durations.
+  # A long link lengthens the times of a preset: see docs/links.md#durations.
   recovery: # stop-and-wait cannot sustain the rate
     transports: [tcp-nio, aeron-udp, arq-go-back-n, arq-selective, arq-nak, arq-fec]
     # A row is invalid if the emulator lags by 10% of the delay, and CPU steal time has caused lags of 0.6 ms.

@@ -21,7 +21,7 @@ class Chart:
         name: its kind, such as ``timeline``, ``percentiles`` or ``score``.
         title: what it shows.
         caption: how to read it.
-        description: its axes, lines and marks; see ``docs/reference/store.md``.
+        description: its axes, lines and marks; see the Javadoc of ``Chart.toJson``.
     """
 
     run: str

@@ -1,4 +1,4 @@
-"""Draws chart descriptions with matplotlib. ``docs/reference/store.md`` defines their format."""
+"""Draws chart descriptions with matplotlib. The Javadoc of ``Chart.toJson`` defines their format."""
 
 from __future__ import annotations
 

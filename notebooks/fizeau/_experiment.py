@@ -26,7 +26,7 @@ def run(source: str | os.PathLike | None = None, /, *, out: str | os.PathLike | 
         source: a JMH jar to measure instead of Fizeau's suites, or an experiment file in place of the keys.
         out: the parent of the new run folder; ``results/runs`` by default.
         **keys: the keys of an experiment file, such as ``transports=["tcp-nio", "aeron-udp"]``, ``sizes=[32, 1024]``,
-            ``rounds=4`` or ``jmh="-r 2s"``; see ``docs/reference/experiments.md``. ``skip_tck`` stands for ``skipTck``.
+            ``rounds=4`` or ``jmh="-r 2s"``; see ``docs/experiments.md``. ``skip_tck`` stands for ``skipTck``.
             Relative paths start at the working directory.
 
     Raises:

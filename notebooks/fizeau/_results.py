@@ -192,7 +192,7 @@ class Results:
           that the data do not support, and ``lower_bound`` a censored value.
         - ``jmh_score`` and ``jmh_error`` are JMH's own, for a JMH file.
 
-        A row whose forks all failed has one record without a value. ``docs/reference/store.md`` has the other columns.
+        A row whose forks all failed has one record without a value. ``docs/exports.md`` has the other columns.
         """
         metrics = self._export.table("metrics").drop(columns=[*_REPEATED, "valid"])
         metrics = metrics.rename(columns={"within_run_low": "low", "within_run_high": "high"})
@@ -228,7 +228,7 @@ class Results:
 
         Args:
             name: ``forks``, ``iterations``, ``histograms``, ``percentiles``, ``timelines``, ``pauses``,
-                ``comparisons``, ``effects``, ``findings``, ``brackets`` or ``variants``; see ``docs/reference/store.md``.
+                ``comparisons``, ``effects``, ``findings``, ``brackets`` or ``variants``; see ``docs/exports.md``.
 
         Raises:
             ValueError: if the name is unknown.

@@ -121,7 +121,7 @@ final class FailoverClient {
         }
     }
 
-    /** Follows docs/reference/udp-wire-format.md, with the default options. */
+    /** Follows the wire format of io.fizeau.transports.datagram.session, with the default options. */
     private void runUdpSession() throws IOException {
         try (DatagramChannel socket = DatagramChannel.open().connect(address)) {
             socket.configureBlocking(false);

@@ -86,7 +86,7 @@ class ArchitectureTest {
         assertThat(callers("org.agrona.IoUtil.(delete|ensureDirectoryIsRecreated)"
                         + "|.*[.](delete(Aeron)?Directory|deleteRecursively|cleanDirectory|forceDelete)"
                         + "|io.aeron.driver.MediaDriver.*[.](launch.*|dirDeleteOn.*)"))
-                .as("use ScratchDirectory, OwnedFiles or DriverDirectory: see docs/reference/files.md")
+                .as("use ScratchDirectory, OwnedFiles or DriverDirectory: see docs/architecture.md")
                 .containsExactly("DriverDirectory");
     }
 
@@ -97,7 +97,7 @@ class ArchitectureTest {
         classes.retainAll(callers("(java.nio.file.Files|java.io.File|org.agrona.IoUtil).delete.*"));
 
         assertThat(classes)
-                .as("use ScratchDirectory or OwnedFiles: see docs/reference/files.md")
+                .as("use ScratchDirectory or OwnedFiles: see docs/architecture.md")
                 .contains("ScratchDirectory", "OwnedFiles")
                 .isSubsetOf(
                         "ScratchDirectory",

@@ -54,9 +54,8 @@ final class ColdStartSuite extends Suite {
                         "Cold start: client and server are new JVMs. First response: open, connect and message 1; settled: the time from"
                                 + " the start of open until the latency stays within twice the steady one; after pause: one message on the first connection.",
                         columns().toArray(SuiteColumn[]::new))
-                .chart(course("cold-start", "round-trip time in a new JVM", ColdStartMetrics::cold))
-                .chart(course(
-                        "warm-start", "round-trip time on a new connection of the warm JVM", ColdStartMetrics::warm))
+                .chart(course("cold-start", "latency in a new JVM", ColdStartMetrics::cold))
+                .chart(course("warm-start", "latency of a new connection", ColdStartMetrics::warm))
                 .build());
     }
 

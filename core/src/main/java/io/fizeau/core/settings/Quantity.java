@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * The kinds of values that consist of a decimal number and a unit, with their parser and their canonical text (see
- * {@code docs/reference/values.md}). Thread-safe.
+ * {@code docs/experiments.md}). Thread-safe.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the maps are from Map.of
 public enum Quantity {

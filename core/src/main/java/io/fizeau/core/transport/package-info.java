@@ -5,6 +5,8 @@
  * {@link io.fizeau.core.transport.Node}. A node listens and connects. Each {@link io.fizeau.core.transport.Connection}
  * sends messages, and delivers received messages to a {@link io.fizeau.core.transport.ConnectionHandler}. A
  * {@link io.fizeau.core.transport.Layer} decorates any transport.
+ *
+ * <p><a href="doc-files/advanced-spi.html">The advanced SPI</a> explains how to implement these interfaces.
  */
 @NullMarked
 package io.fizeau.core.transport;

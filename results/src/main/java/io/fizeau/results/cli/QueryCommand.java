@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
                 + " findings, forks, metrics, percentiles and brackets.",
         footer = {
             "",
-            "The query \"describe forks\" lists the columns; docs/reference/store.md documents them.",
+            "The query \"describe forks\" lists the columns; docs/exports.md documents them.",
             "Exit status: 0 on success, 2 if there is no store, the SQL is invalid, or the query timed out."
         },
         mixinStandardHelpOptions = true)

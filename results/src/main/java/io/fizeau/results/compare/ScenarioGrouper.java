@@ -261,7 +261,7 @@ final class ScenarioGrouper {
         return switch (name) {
             case SIZE_PARAM -> key.workloadLabel();
             case RATE_PARAM ->
-                (key.number(RATE_PARAM) >= 100 ? NumberFormats.count(key.number(RATE_PARAM)) : value)
+                (key.number(RATE_PARAM) >= 100 ? NumberFormats.rate(key.number(RATE_PARAM)) : value)
                         + ' '
                         + WorkloadLabel.rateUnit(key.params());
             case IMPAIR_PARAM -> "link " + value;

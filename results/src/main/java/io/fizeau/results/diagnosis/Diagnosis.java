@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What limits a row; see {@code docs/methodology/bottlenecks.md}. Immutable.
+ * What limits a row; see {@code docs/bottlenecks.md}. Immutable.
  *
  * @param evidence the counters that decided, in a phrase.
  */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses numbers with units (see {@code docs/reference/values.md}). A malformed value is NaN, and the caller checks the
+ * Parses numbers with units (see {@code docs/experiments.md}). A malformed value is NaN, and the caller checks the
  * range. Stateless.
  *
  * <p>This module cannot use {@code Quantity} of {@code core}. {@code ValueSyntaxTest} checks that the two agree.

@@ -15,7 +15,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * <p>Slow messages come in clusters, so only whole forks are independent. A latency lies outside the interval if a t test over
  * the forks shows that the share of slower messages is not that of the percentile (C. A. Francisco and W. A. Fuller, "Quantile
  * estimation with a complex survey design", Annals of Statistics 19, 1991). Where a few pauses decide, the interval thus spans
- * the latencies with and without them. See {@code docs/decisions/0052-merged-percentiles.md}.
+ * the latencies with and without them. See {@code docs/statistics.md}.
  *
  * @param clusters the latencies of each fork or run, in nanoseconds; none is empty.
  * @param percent from 0 to 100, such as 99.

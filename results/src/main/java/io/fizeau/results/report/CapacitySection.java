@@ -50,16 +50,19 @@ final class CapacitySection {
                 .orElse(0);
         final Map<ScenarioMember, List<LinkSample>> samplesByMember = new LinkedHashMap<>();
         scenario.members().forEach(member -> samplesByMember.put(member, samples(member, round, problems)));
+        // The forks end a few samples apart.
         final long lastMs = samplesByMember.values().stream()
-                .flatMap(List::stream)
-                .mapToLong(LinkSample::endMs)
-                .max()
+                .filter(samples -> !samples.isEmpty())
+                .mapToLong(samples -> samples.get(samples.size() - 1).endMs())
+                .min()
                 .orElse(0);
         final long binMs = LinkSample.INTERVAL_MS * Math.max(1, (intervals(lastMs) - 1) / MAX_POINTS + 1);
         final List<ChartSeries> rates = new ArrayList<>();
         final List<ChartSeries> delays = new ArrayList<>();
         for (final ScenarioMember member : scenario.members()) {
-            final List<LinkSample> samples = samplesByMember.getOrDefault(member, List.of());
+            final List<LinkSample> samples = samplesByMember.getOrDefault(member, List.of()).stream()
+                    .filter(sample -> intervals(sample.endMs()) <= intervals(lastMs))
+                    .toList();
             if (samples.isEmpty()) {
                 continue;
             }

@@ -46,7 +46,10 @@ public record Chart(
      *
      * <p>Each of a line's {@code marks} is {@code [x, y, min, max, kind, note, row]}, and may be cut short: {@code [x]} is a gap,
      * and {@code [x, y]} a plain valid value. If all marks belong to one row, the line has the {@code row} instead. The values of y
-     * have five significant digits.
+     * have five significant digits. A mark's kind is 0 for invalid, 1 for valid, 2 for uncertain, and 3 for not sustained.
+     *
+     * <p>An axis has a {@code label}, a {@code unit} and a {@code scale}. A line has a {@code name}, a {@code colour}, a {@code style}
+     * and a {@link SeriesKind kind}.
      */
     public ObjectNode toJson() {
         return ChartJson.of(this);

@@ -13,6 +13,7 @@ import io.fizeau.results.metric.RowCurves;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -50,6 +51,10 @@ final class CurveCharts {
         final Set<RowKey> keys = rows.stream().map(Row::key).collect(Collectors.toSet());
         final List<Chart> charts = new ArrayList<>();
         for (final Scenario scenario : evaluation.scenarios()) {
+            // A screening has too many rows for one chart, and too few samples for their tails.
+            if (TuningStage.SCREENING.includes(scenario.key().params())) {
+                continue;
+            }
             final boolean isCompared = !scenario.comparedParameter().isEmpty();
             final List<ChartSeries> lines = new ArrayList<>();
             for (final ScenarioMember member : scenario.members()) {

@@ -55,7 +55,7 @@ final class EffectCharts {
         series.add(new ChartSeries("", Palette.NEUTRAL, SeriesKind.REFERENCE, List.of(ChartPoint.at(0, 1))));
         return Optional.of(new Chart(
                         "effects",
-                        grid.title(),
+                        grid.title() + '.',
                         "The ratio of " + grid.metric().label()
                                 + " to that with the best value, averaged over the other settings.",
                         new ChartAxis("", AxisUnit.NUMBER, AxisScale.NAMES),

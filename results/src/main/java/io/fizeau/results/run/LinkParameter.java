@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The numbers in a row's impairment (see {@code docs/reference/impairment.md}), for the direction from the client to the
+ * The numbers in a row's impairment (see {@code docs/links.md}), for the direction from the client to the
  * server unless a method names both. A malformed value is NaN. Immutable.
  */
 public final class LinkParameter {

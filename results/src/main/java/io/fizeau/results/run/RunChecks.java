@@ -22,7 +22,7 @@ public record RunChecks(
     /** What can follow a counter's name and an equals sign. */
     public static final List<String> COUNTER_DIRECTIONS = List.of("higher", "lower", "ignore");
 
-    /** What a shared host can exclude within minutes; see {@code docs/decisions/0038-the-gate-fails-closed.md}. */
+    /** What a shared host can exclude within minutes; see {@code docs/regression-gate.md}. */
     private static final double DEFAULT_GATE_THRESHOLD = 0.10;
 
     /** Copies the list. */

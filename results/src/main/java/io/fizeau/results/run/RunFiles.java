@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /**
  * Read-only access to an untrusted run: a folder, a ZIP file or a single JMH JSON file. All commands read runs through
  * this class. It opens only regular files inside the run, charges what is read to one memory budget, and reports what it
- * ignores; see {@code docs/how-to/received-runs.md}. Thread-safe, and needs no closing.
+ * ignores; see {@code SECURITY.md}. Thread-safe, and needs no closing.
  */
 public final class RunFiles {
     private final Path location;

@@ -452,7 +452,7 @@
       if (size.width > 0 && (size.width !== u.width || size.height !== u.height)) u.setSize(size);
     };
     new ResizeObserver(() => fixedSize || fit()).observe(plot);
-    plots.push({u, chart, positions, own: seriesRanges, redraw: () => { fit(); u.redraw(false); }});
+    plots.push({u, chart, positions, own: seriesRanges, redraw: () => { fit(); u.redraw(false, true); }});
   };
 
   document.querySelectorAll('.rounds').forEach(order => {

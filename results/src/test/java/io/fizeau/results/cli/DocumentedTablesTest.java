@@ -101,11 +101,12 @@ class DocumentedTablesTest {
                 arguments.replace(DOCUMENTED_DIRECTORY, ACTUAL_DIRECTORY).split(" +", -1));
         assertThat(outcome.status())
                 .as("exit status of 'fizeau %s': %s", arguments, outcome.errors())
-                .isIn(ExitStatus.OK, ExitStatus.FAILED); // a reference run may have a failed fork
-        assertThat(outcome.errors())
-                .as("errors of 'fizeau %s'", arguments)
-                .allMatch(line -> line.startsWith("Exit status 1"));
-        return outcome.out().replace(ACTUAL_DIRECTORY, DOCUMENTED_DIRECTORY).strip();
+                .isEqualTo(ExitStatus.OK);
+        assertThat(outcome.errors()).as("errors of 'fizeau %s'", arguments).isEmpty();
+        return outcome.out()
+                .replace(ACTUAL_DIRECTORY, DOCUMENTED_DIRECTORY)
+                .replace("./fizeau ", "fizeau ")
+                .strip();
     }
 
     private static String part(final String output, final int number) {

@@ -2,6 +2,7 @@ package io.fizeau.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.compare.RunEvaluation;
@@ -62,6 +63,44 @@ class ReferenceReportsTest {
                                 .containsSubsequence(
                                         HtmlText.escape(comparison.value().text()),
                                         HtmlText.escape(comparison.outcomeText()))));
+    }
+
+    @Test
+    void shouldStartWithTheCommandAndExplainTheGate() {
+        assertThat(html("nginx"))
+                .containsSubsequence(
+                        ">fizeau run docs/examples/nginx.yaml --fail-on-regression",
+                        "REGRESSED",
+                        "threshold of 10",
+                        "worst case, a one-sided confidence bound",
+                        "<table")
+                .doesNotContain("% bound");
+    }
+
+    @Test
+    void shouldNameTheBestRowAndShadeEachRecoveryUpToTheDelayedResponse() {
+        assertThat(html("recovery")).containsSubsequence("arq-fec gains most over tcp-nio", "<table");
+        final Chart chart = RunCharts.of(RunEvaluation.of(RunReader.read(Path.of("reference/recovery.zip")))).stream()
+                .filter(each -> each.name().equals("sequence"))
+                .filter(each -> each.title().contains("tcp-nio") && each.title().contains("last packet"))
+                .findFirst()
+                .orElseThrow();
+        final Map<String, List<ChartPoint>> lines = chart.series().stream()
+                .collect(Collectors.toMap(line -> line.name().replaceFirst(",.*", ""), ChartSeries::points));
+
+        assertThat(lines.get("recovery time").get(0).x()).isCloseTo(20, within(1.0));
+        assertThat(lines.get("recovery time").get(1).x())
+                .isCloseTo(lines.get("response delivered").get(0).x(), within(3.0));
+    }
+
+    @Test
+    void shouldShowTheFarTailOfALossyLinkInTheMainTable() {
+        assertThat(html("tail")).containsSubsequence("<table", ">p99.9<", "</table>", "All columns");
+    }
+
+    private static String html(final String name) {
+        return RunReport.of(RunEvaluation.of(RunReader.read(Path.of("reference", name + ".zip"))), "test")
+                .html();
     }
 
     @Test

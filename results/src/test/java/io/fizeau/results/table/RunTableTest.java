@@ -170,9 +170,9 @@ class RunTableTest {
                         .openLoop(0, "udp", "20k", 10_000, 9_900, 100, 8_000, 30_000)
                         .openLoop(0, "udp", "30k", 10_000, 9_899, 101, 8_000, 1e9),
                 OutputFormat.TEXT);
-        assertThat(text).containsPattern("10.0k msg/s\\nudp +1000/s +8.00 us +30.0 us +>=60.0 us");
-        assertThat(text).containsPattern("20.0k msg/s\\nudp +1000/s +8.00 us +30.0 us +>=60.0 us");
-        assertThat(text).containsPattern("30.0k msg/s\\nudp +1000/s +8.00 us +>=1.00 s +>=2.00 s");
+        assertThat(text).containsPattern("10k msg/s\\nudp +1000/s +8.00 us +30.0 us +>=60.0 us");
+        assertThat(text).containsPattern("20k msg/s\\nudp +1000/s +8.00 us +30.0 us +>=60.0 us");
+        assertThat(text).containsPattern("30k msg/s\\nudp +1000/s +8.00 us +>=1.00 s +>=2.00 s");
     }
 
     @Test

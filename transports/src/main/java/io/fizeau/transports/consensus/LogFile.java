@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * An append-only file of checksummed records. Not thread-safe.
  *
  * <p>The file header holds the <em>durable length</em>, which is updated after each fsync. An invalid or missing record before that offset is
- * corruption. An invalid record after it is a torn tail. See {@code docs/studies/consensus.md} for the limits.
+ * corruption. An invalid record after it is a torn tail. See {@code docs/consensus.md} for the limits.
  */
 final class LogFile implements Closeable {
     /**

@@ -1,4 +1,8 @@
-/** Detection of host stalls; see {@code docs/methodology/measurement.md}. */
+/**
+ * Detection of host stalls.
+ *
+ * <p><a href="doc-files/detection.html">Detection</a> lists which gaps count as stalls.
+ */
 @NullMarked
 package io.fizeau.bench.common.stall;
 

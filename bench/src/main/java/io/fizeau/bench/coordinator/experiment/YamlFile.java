@@ -74,7 +74,7 @@ public final class YamlFile {
         try (Reader reader = new UnicodeReader(source.open())) {
             final Node root = new Yaml(new SafeConstructor(new LoaderOptions())).compose(reader);
             if (root == null) {
-                throw TransportException.badRequest(path + " is empty: see docs/how-to/experiments.md for examples");
+                throw TransportException.badRequest(path + " is empty: see docs/experiments.md for examples");
             }
             return root;
         } catch (final MarkedYAMLException e) {

@@ -95,7 +95,7 @@ record JarCatalog(
             }
             if (loader.findResource("org/openjdk/jmh/runner/Runner.class") == null) {
                 throw TransportException.badRequest(name + " lacks JMH: use the shaded jar, or add the libraries as in "
-                        + name + ":@classpath.txt; see docs/how-to/jmh-jars.md");
+                        + name + ":@classpath.txt; see docs/jmh-jars.md");
             }
             if (in != null) {
                 properties.load(in);

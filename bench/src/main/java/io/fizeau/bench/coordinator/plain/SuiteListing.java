@@ -22,7 +22,7 @@ final class SuiteListing {
                 "  java -jar benchmarks.jar throughput -p transport=tcp-nio,aeron-ipc -p messageBytes=1024",
                 "  java -jar benchmarks.jar openloop -lp",
                 "",
-                "-lp lists a benchmark's parameters, and -h JMH's options. See docs/how-to/plain-jmh.md."));
+                "-lp lists a benchmark's parameters, and -h JMH's options. See docs/plain-jmh.md."));
         return lines;
     }
 

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Probes the path from a client's host to a server's; see {@code docs/decisions/0053-probing-the-path.md}. Its methods block, and
+ * Probes the path from a client's host to a server's. Its methods block, and
  * throw a {@link TransportException} if an agent fails. Used by one thread.
  */
 public final class PathProbe {

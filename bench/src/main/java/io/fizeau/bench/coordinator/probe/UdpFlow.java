@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Measures one direction of a path with datagrams. Each delivered datagram releases at most {@value #STARTUP_GAIN} new ones, so the
- * flow cannot flood the path. It has three phases; see {@code docs/decisions/0053-probing-the-path.md}:
+ * flow cannot flood the path. It has three phases:
  *
  * <ol>
  * <li>The flow grows until the path holds no more, as in slow start.

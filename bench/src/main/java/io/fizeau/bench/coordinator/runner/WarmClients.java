@@ -36,7 +36,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
  * Measures the rows that send a fixed request. Their client is not under test, so a trial in a warm JVM takes the place of each fork.
- * The rows of a slice group have one JVM each, in random assignment. See {@code docs/decisions/0050-http-client.md}. Used by one thread.
+ * The rows of a slice group have one JVM each, in random assignment. Used by one thread.
  */
 public final class WarmClients implements AutoCloseable {
     private static final Duration WARM_UP_TIMEOUT = Duration.ofMinutes(2);

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * The {@linkplain Recovery#timeNs() recovery times} that the timers of Fizeau's own transports predict. The formulas are those of
- * {@link RecoveryLatency}; {@code docs/studies/loss-recovery.md} compares them with measurements. Immutable.
+ * {@link RecoveryLatency}; {@code docs/loss-recovery.md} compares them with measurements. Immutable.
  *
  * <p>They assume default options, no layer, a constant RTT, and the loss of one packet that holds a whole message. Anything
  * else has no prediction.

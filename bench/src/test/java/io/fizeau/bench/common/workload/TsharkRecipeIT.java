@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the command of {@code docs/how-to/workloads.md} on a generated capture. */
+/** Runs {@code docs/examples/traces/pcap-to-trace} on a generated capture. */
 @Tag("release")
 class TsharkRecipeIT {
     private static final int SYN = 0x02;
@@ -73,9 +73,11 @@ class TsharkRecipeIT {
 
     private List<String> convert() throws IOException, InterruptedException {
         Files.write(directory.resolve("capture.pcap"), Arrays.copyOf(capture.array(), capture.position()));
-        String page = Files.readString(Path.of("../docs/how-to/workloads.md"));
-        int start = page.indexOf("tshark -r");
-        Process shell = new ProcessBuilder("sh", "-c", page.substring(start, page.indexOf("```", start)))
+        String script = Path.of("../docs/examples/traces/pcap-to-trace")
+                .toAbsolutePath()
+                .toString();
+        Process shell = new ProcessBuilder(script, "capture.pcap", "9000")
+                .redirectOutput(directory.resolve("trace.csv").toFile())
                 .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

@@ -57,6 +57,7 @@ class DocumentedCommandsTest {
                                             "README.md",
                                             "CONTRIBUTING.md",
                                             "SECURITY.md",
+                                            "CHANGELOG.md",
                                             "notebooks/README.md",
                                             "results/reference/README.md")
                                     .map(ROOT::resolve),

@@ -125,7 +125,7 @@ public class OptionEffectIT {
             "noSlices",
             "strict");
 
-    /** The suites that reject an option, as docs/reference/experiments.md lists them. All other suites accept it. */
+    /** The suites that reject an option, as docs/experiments.md lists them. All other suites accept it. */
     private static final Map<String, Set<String>> REJECTING_SUITES = Map.of(
             "server",
             Set.of("recovery", "competing", "consensus", "failover", "blackout", "balancing", "caching", "compression"),

@@ -43,7 +43,7 @@ class FailoverIT extends DifferentialCases {
     void checkDrawn(SplittableRandom random, int number) throws Exception {
         String transport = oneOf(random, "tcp-nio", "udp");
         String protocol = PROTOCOLS.get(number % PROTOCOLS.size());
-        // See the limitations in docs/how-to/clusters.md: it needs small commands, and a low rate.
+        // See the limitations in docs/consensus.md: it needs small commands, and a low rate.
         boolean hasOneDatagramInFlight = transport.equals("udp") && protocol.equals("microraft");
         int nodes = random.nextInt(3, 6);
         int timeoutMs = (int) logUniform(random, 100, 2_000);

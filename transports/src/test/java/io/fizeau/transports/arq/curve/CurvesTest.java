@@ -146,10 +146,10 @@ final class CurvesTest {
     @Test
     void shouldMeasureAShortQueue() throws IOException {
         final String csv = AdverseLinks.shortQueue();
-        final String page = Files.readString(Path.of("../docs/transports/arq.md"));
+        final String page = Files.readString(Path.of("../docs/transports.md"));
         csv.lines()
                 .map(line -> "| " + line.replace(",", " | ") + " |")
-                .forEach(row -> assertTrue(page.contains(row), () -> "docs/transports/arq.md lacks " + row));
+                .forEach(row -> assertTrue(page.contains(row), () -> "docs/transports.md lacks " + row));
         final String selective = csv.lines()
                 .filter(line -> line.startsWith("selective"))
                 .findFirst()
