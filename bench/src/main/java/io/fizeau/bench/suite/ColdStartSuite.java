@@ -122,6 +122,12 @@ final class ColdStartSuite extends Suite {
         }
         return SuiteTimes.ANY.withIteration(Collections.max(List.of(ColdStartTrial.MIN_COLD_TIME, blocks))
                 .plus(PAUSE.parse(params.getOrDefault(PAUSE.name(), DEFAULT_PAUSE)))
+                .plus(
+                        transport
+                                        .filter(each -> ColdStartTrial.primesHandshakes(each, path))
+                                        .isPresent()
+                                ? ColdStartTrial.MAX_PRIMING_TIME
+                                : Duration.ZERO)
                 .plus(WARM_TIME)
                 .plus(blocks));
     }

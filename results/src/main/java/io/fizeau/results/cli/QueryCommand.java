@@ -14,8 +14,8 @@ import picocli.CommandLine.Spec;
 /** Runs a SQL query on the Parquet tables. */
 @Command(
         name = "query",
-        description = "Runs SQL on the tables of 'fizeau export': one SELECT over the views runs, variants, rows,"
-                + " findings, forks, metrics, percentiles and brackets.",
+        description = "Runs SQL on the tables of 'fizeau export': one SELECT over views such as runs, rows,"
+                + " metrics, comparisons and effects.",
         footer = {
             "",
             "The query \"describe forks\" lists the columns; docs/exports.md documents them.",

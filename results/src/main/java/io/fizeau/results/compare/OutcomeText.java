@@ -9,6 +9,8 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Puts a comparison into words, such as {@code 7% slower (2-13%)} or {@code 37x faster (34-40)}. Stateless. */
 public final class OutcomeText {
@@ -17,6 +19,8 @@ public final class OutcomeText {
 
     private static final double MAX_FACTOR = 1_000;
     private static final Set<String> SPEED_UNITS = Set.of("ns", "us", "ms", "s", "ns/op", "1/s", "MB/s", "Mbit/s");
+
+    private static final Pattern DECIMAL_RANGE = Pattern.compile("(\\d+\\.\\d+)-(\\d+\\.\\d+)%?");
 
     private OutcomeText() {}
 
@@ -30,7 +34,7 @@ public final class OutcomeText {
         }
         return switch (comparison.verdict()) {
             case PENDING -> comparison.changeInWords() + " (" + comparison.verdictText() + ')';
-            case BETTER, WORSE, CHANGED -> change(metric, comparison.reportedRatio()) + " (" + range(interval) + ')';
+            case BETTER, WORSE, CHANGED -> difference(metric, comparison.reportedRatio(), interval);
             case EQUIVALENT -> equivalence(metric);
             case INCONCLUSIVE -> {
                 if (interval.isSignificant() || interval.isWithin(metric.threshold())) {
@@ -56,7 +60,24 @@ public final class OutcomeText {
 
     /** Returns the outcome of a ratio whose interval excludes 1. */
     public static String difference(final Metric metric, final RatioEstimate ratio) {
-        return change(metric, ratio.ratio()) + " (" + range(ratio) + ')';
+        return difference(metric, ratio.ratio(), ratio);
+    }
+
+    /** The value gets the digits of its interval if it would otherwise be rounded out of it. */
+    private static String difference(final Metric metric, final double ratio, final RatioEstimate interval) {
+        final String range = range(interval);
+        final Matcher bounds = DECIMAL_RANGE.matcher(range);
+        String amount = amount(ratio);
+        if (bounds.matches() && amount.endsWith("%") == range.endsWith("%")) {
+            final BigDecimal low = new BigDecimal(bounds.group(1));
+            final BigDecimal shown = new BigDecimal(amount.substring(0, amount.length() - 1));
+            if (shown.compareTo(low) < 0 || shown.compareTo(new BigDecimal(bounds.group(2))) > 0) {
+                amount = BigDecimal.valueOf(amount.endsWith("%") ? 100 * size(ratio) : factor(ratio))
+                                .setScale(low.scale(), RoundingMode.HALF_UP)
+                        + amount.substring(amount.length() - 1);
+            }
+        }
+        return amount + ' ' + word(metric, ratio) + " (" + range + ')';
     }
 
     /** Returns the outcome of a ratio whose interval lies within the metric's threshold. */

@@ -197,7 +197,7 @@ public final class RegressionGate {
         return thresholds.isEmpty()
                 ? ""
                 : "A row is worse if its whole confidence interval (CI) is beyond the threshold of " + thresholdText()
-                        + ". It passes if its worst case, a one-sided confidence bound, is within the threshold. The level of the"
+                        + ". It passes if its worst case, a one-sided confidence bound that is closer than the CI, is within the threshold. The level of the"
                         + " intervals is above 95% if there are several tests, so that all of them together have 95%.";
     }
 

@@ -8,8 +8,10 @@ import io.fizeau.results.suite.Metric;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -22,7 +24,7 @@ public final class Effects {
     private static final double EFFECT_SIGNIFICANCE = 0.02;
     private static final double INTERACTION_SIGNIFICANCE = 0.005;
 
-    /** A factor with more values is a scale, such as a size, and no choice. */
+    /** The most values of a factor that are checked for a setting in which they lose. */
     private static final int MAX_CHOICES = 8;
 
     private final Metric metric;
@@ -77,10 +79,27 @@ public final class Effects {
         return OutcomeText.level(alpha) + " CI";
     }
 
+    /** Returns whether the grid is large enough to show interactions, and small enough to search for them. */
+    public boolean examinesInteractions() {
+        return model.hasPairs() || factors.size() < 2;
+    }
+
+    /** Returns the values of an effect's factor that were never measured in the same setting as its best one. */
+    public List<String> uncompared(final Effect effect) {
+        final List<String> rest = new ArrayList<>(values.get(factors.indexOf(effect.factor())));
+        rest.remove(effect.best());
+        effect.losses().forEach(loss -> rest.remove(loss.value()));
+        return rest;
+    }
+
     private Optional<Effect> effect(final int factor) {
         String best = values.get(factor).get(0);
-        for (final String value : values.get(factor)) {
-            best = contrast(factor, best, value).loss() < 0 ? value : best;
+        // With missing cells, a value may be comparable only with a later best one.
+        final Set<String> tried = new HashSet<>();
+        while (tried.add(best)) {
+            for (final String value : values.get(factor)) {
+                best = contrast(factor, best, value).loss() < 0 ? value : best;
+            }
         }
         final String reference = best;
         final List<Contrast> losses = values.get(factor).stream()
@@ -103,9 +122,9 @@ public final class Effects {
 
     private Optional<Contrast> interaction(final int factor, final List<String> choices) {
         final List<Contrast> gains = new ArrayList<>();
-        for (int other = 0; other < factors.size() && values.get(factor).size() <= MAX_CHOICES; other++) {
+        for (int other = 0; other < factors.size() && model.hasPairs(); other++) {
             for (final String setting : other == factor ? List.<String>of() : values.get(other)) {
-                for (final String choice : choices) {
+                for (final String choice : choices.subList(0, Math.min(MAX_CHOICES, choices.size()))) {
                     gains.addAll(gains(factor, choice, other, setting));
                 }
             }

@@ -41,6 +41,9 @@ public final class ParameterGrid {
     /** The rows of a screening that are measured again. */
     public static final int FINALISTS = 3;
 
+    /** A row that is worse than the best by this factor was not just unlucky, and is no finalist. */
+    private static final double HOPELESS_FACTOR = 4;
+
     /** What a JMH file or a jar's run adds to a row's own parameters. Values of different modes have different units. */
     private static final Set<String> CONDITIONS = Set.of(Variant.PARAMETER, JmhResult.MODE, JmhResult.BATCH_SIZE);
 
@@ -171,7 +174,10 @@ public final class ParameterGrid {
         final String variant =
                 evaluation.run().manifest().comparison().variants().size() > 2 ? '[' + key.variant() + ']' : "";
         if (row.suite().isEmpty()) {
-            return Document.joinNonEmpty(" ", key.simpleName(), variant);
+            final boolean hasOtherMode = evaluation.run().rows().stream()
+                    .anyMatch(other -> other.key().benchmark().equals(key.benchmark())
+                            && !other.mode().equals(row.mode()));
+            return Document.joinNonEmpty(" ", key.simpleName(), hasOtherMode ? "(" + row.mode() + ')' : "", variant);
         }
         final Scenario scenario = evaluation.scenario(key);
         final Stream<String> labels = scenario.labels().entrySet().stream()
@@ -215,6 +221,10 @@ public final class ParameterGrid {
                         members.entrySet().stream()
                                 .sorted(Comparator.comparingDouble(cell -> sign * model.fitted(cell.getKey())))
                                 .map(Map.Entry::getValue))
+                .filter(member -> sign
+                                * Math.log(evaluation.value(member, metric).value()
+                                        / evaluation.value(bestMeasured, metric).value())
+                        < Math.log(HOPELESS_FACTOR))
                 .map(ScenarioMember::key)
                 .distinct()
                 .limit(FINALISTS)

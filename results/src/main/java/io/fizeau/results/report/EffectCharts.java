@@ -28,8 +28,8 @@ final class EffectCharts {
         final List<String> names = new ArrayList<>();
         final List<ChartSeries> series = new ArrayList<>();
         for (final Effect effect : effects.all()) {
-            final List<ChartPoint> points =
-                    new ArrayList<>(List.of(ChartPoint.at(names.size(), 1).withNote("best")));
+            final List<ChartPoint> points = new ArrayList<>(
+                    List.of(ChartPoint.at(names.size(), 1).withNote(effect.matters() ? "best" : "reference")));
             names.add(effect.factor() + '=' + effect.best());
             for (int i = effect.losses().size() - 1; i >= 0; i--) {
                 final Contrast loss = effect.losses().get(i);

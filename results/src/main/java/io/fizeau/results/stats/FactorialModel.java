@@ -3,6 +3,7 @@ package io.fizeau.results.stats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,16 @@ import org.ejml.dense.row.linsol.svd.SolvePseudoInverseSvd_DDRM;
  */
 public final class FactorialModel {
     /** The most terms of a model. One that would have more omits the pairs, whose effects then count as noise. */
-    public static final int MAX_TERMS = 200;
+    public static final int MAX_TERMS = 300;
 
     /** With fewer degrees of freedom, the pairs are omitted too. */
     private static final int MIN_DEGREES_OF_FREEDOM = 2;
 
+    /** A variance within this factor of the pooled one keeps the pooled degrees of freedom. */
+    private static final double NOISIER_FACTOR = 1.25;
+
     private static final double RANK_THRESHOLD = 1e-10;
+    private static final double MIN_FREEDOM = 1e-6;
 
     /**
      * One measurement.
@@ -45,6 +50,18 @@ public final class FactorialModel {
     private final DMatrixRMaj coefficients;
     private final long degreesOfFreedom;
     private final double variance;
+    private final Map<List<String>, CellNoise> noiseByCell = new LinkedHashMap<>();
+
+    /**
+     * The residuals of a cell, with the terms of its value.
+     *
+     * @param squares their sum of squares, each corrected for its leverage.
+     */
+    private record CellNoise(int[] indexes, double squares, double degreesOfFreedom) {
+        CellNoise plus(final CellNoise other) {
+            return new CellNoise(indexes, squares + other.squares, degreesOfFreedom + other.degreesOfFreedom);
+        }
+    }
 
     private FactorialModel(final List<Observation> observations, final boolean hasPairs) {
         this.hasPairs = hasPairs;
@@ -75,6 +92,27 @@ public final class FactorialModel {
                         .mapToDouble(each -> Math.pow(Math.log(each.value()) - fittedLog(each.cell(), each.block()), 2))
                         .sum()
                 / degreesOfFreedom;
+        observations.forEach(each -> noiseByCell.merge(each.cell(), noise(each), CellNoise::plus));
+    }
+
+    private CellNoise noise(final Observation observation) {
+        final int[] indexes = indexes(observation.cell(), observation.block());
+        final double freedom = 1
+                - Arrays.stream(indexes)
+                        .mapToDouble(row -> Arrays.stream(indexes)
+                                .mapToDouble(column -> inverse.get(row, column))
+                                .sum())
+                        .sum();
+        final double residual = Math.log(observation.value()) - fittedLog(observation.cell(), observation.block());
+        return new CellNoise(
+                indexes(observation.cell(), firstBlock),
+                freedom > MIN_FREEDOM ? residual * residual / freedom : 0,
+                freedom);
+    }
+
+    /** Returns whether the model has the pairs of levels, and so can show an interaction. */
+    public boolean hasPairs() {
+        return hasPairs;
     }
 
     /** Fits the model; empty without observations, or if the levels alone exceed {@link #MAX_TERMS}. */
@@ -161,20 +199,47 @@ public final class FactorialModel {
         return count == 0 ? RatioEstimate.NONE : contrast(weights, count);
     }
 
+    /**
+     * Some settings are noisier than others. So the variance is the larger of the pooled one and that from the residuals of the cells
+     * involved (MacKinnon and White's HC2). A clearly larger one has the degrees of freedom of Welch and Satterthwaite.
+     */
     private RatioEstimate contrast(final Map<Integer, Double> weights, final int count) {
-        weights.values().removeIf(weight -> weight == 0);
+        final double[] influence = new double[termIndexes.size()];
         double sum = 0;
-        double quadraticForm = 0;
-        for (final Map.Entry<Integer, Double> row : weights.entrySet()) {
-            sum += row.getValue() * coefficients.get(row.getKey());
-            for (final Map.Entry<Integer, Double> column : weights.entrySet()) {
-                quadraticForm += row.getValue() * column.getValue() * inverse.get(row.getKey(), column.getKey());
+        for (final Map.Entry<Integer, Double> weight : weights.entrySet()) {
+            sum += weight.getValue() * coefficients.get(weight.getKey());
+            for (int term = 0; weight.getValue() != 0 && term < influence.length; term++) {
+                influence[term] += weight.getValue() * inverse.get(weight.getKey(), term);
             }
         }
-        return degreesOfFreedom < 1
-                ? RatioEstimate.withoutInterval(0, count, count, Math.exp(sum / count))
-                : RatioEstimate.ofLogs(
-                        0, count, count, sum / count, Math.sqrt(variance * quadraticForm) / count, (double)
-                                degreesOfFreedom);
+        if (degreesOfFreedom < 1) {
+            return RatioEstimate.withoutInterval(0, count, count, Math.exp(sum / count));
+        }
+        final double pooled = variance
+                * weights.entrySet().stream()
+                        .mapToDouble(weight -> weight.getValue() * influence[weight.getKey()])
+                        .sum();
+        double own = 0;
+        double spread = 0;
+        for (final CellNoise cell : noiseByCell.values()) {
+            final double part = cell.squares()
+                    * Math.pow(
+                            Arrays.stream(cell.indexes())
+                                    .mapToDouble(index -> influence[index])
+                                    .sum(),
+                            2);
+            own += part;
+            // Adding 2 here, and subtracting it below, removes the bias of squaring an estimated variance.
+            spread += part * part / (Math.max(1, cell.degreesOfFreedom()) + 2);
+        }
+        final double freedom =
+                own > NOISIER_FACTOR * pooled ? Math.max(1, own * own / spread - 2) : Double.POSITIVE_INFINITY;
+        return RatioEstimate.ofLogs(
+                0,
+                count,
+                count,
+                sum / count,
+                Math.sqrt(Math.max(pooled, own)) / count,
+                Math.min((double) degreesOfFreedom, freedom));
     }
 }

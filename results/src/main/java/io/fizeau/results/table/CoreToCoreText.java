@@ -105,7 +105,7 @@ final class CoreToCoreText {
                 } else if (factors.getCount() > 0) {
                     lines.add(String.format(
                             Locale.ROOT,
-                            "The host had two %s, which change %s up to %.1fx.",
+                            "The host had two %s, which change %s by up to %.1fx.",
                             states,
                             NumberFormats.pluralize(factors.getCount(), "row"),
                             factors.getMax()));

@@ -42,16 +42,28 @@ public final class EffectTables {
             final List<LabeledText> footer = new ArrayList<>();
             for (final Effect effect : effects.all()) {
                 final Contrast size = effect.size();
-                final boolean isNamed = effect.matters() || size.verdict() == Verdict.TOO_FEW_ROUNDS;
+                final boolean isNamed = size.verdict() != Verdict.EQUIVALENT;
                 grid.add(List.of(
                         "  " + effect.factor(),
-                        choices(effect),
-                        (isNamed ? size.value() + " is " : "") + size.outcome()));
+                        choices(effect, effects.examinesInteractions()),
+                        (isNamed ? size.value() + (size.verdict() == Verdict.INCONCLUSIVE ? ": " : " is ") : "")
+                                + size.outcome()
+                                + (effect.interaction().isPresent() && !effect.matters() ? " on average" : "")));
+                if (!effects.uncompared(effect).isEmpty()) {
+                    footer.add(new LabeledText(
+                            "  omitted",
+                            effect.factor() + '=' + String.join(",", effects.uncompared(effect))
+                                    + " was measured in no setting together with " + effect.best()));
+                }
                 effect.interaction()
                         .ifPresent(gain -> footer.add(new LabeledText(
                                 "  but",
                                 "with " + gain.condition() + ", " + gain.factor() + '=' + gain.value() + " is "
                                         + gain.outcome() + " than " + gain.reference())));
+            }
+            if (!effects.examinesInteractions()) {
+                footer.add(new LabeledText(
+                        "  pairs", "Interactions were not examined: the grid has too many values, or too few forks."));
             }
             if (!evaluation.run().hasManifest() && parameters.equals(grids.get(grids.size() - 1))) {
                 footer.add(new LabeledText(
@@ -64,10 +76,15 @@ public final class EffectTables {
         return tables;
     }
 
-    private static String choices(final Effect effect) {
+    private static String choices(final Effect effect, final boolean examinesInteractions) {
         final List<String> choices = effect.choices();
         if (!effect.matters()) {
-            return effect.size().verdict() == Verdict.TOO_FEW_ROUNDS ? effect.best() : ANY;
+            if (effect.interaction().isPresent()) {
+                return "depends";
+            }
+            return effect.losses().stream().allMatch(loss -> loss.verdict() == Verdict.EQUIVALENT)
+                    ? ANY + (examinesInteractions ? "" : ", on average")
+                    : "unknown";
         }
         return choices.size() <= MAX_LISTED_CHOICES
                 ? String.join(" or ", choices)

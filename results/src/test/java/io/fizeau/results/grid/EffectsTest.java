@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Planted effects in simulated grids, with noise of 5% in each value and 20% between rounds. */
 class EffectsTest {
@@ -74,6 +75,54 @@ class EffectsTest {
     private static boolean covers(Contrast loss) {
         double truth = planted(loss.factor(), loss.value()) / planted(loss.factor(), loss.reference());
         return loss.ratio().low() <= truth && truth <= loss.ratio().high();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4, 6})
+    void shouldRarelyNameAnEffectIfOneValueIsNoisier(int values) {
+        Random random = new Random(3);
+        int count = 0;
+        for (int i = 0; i < 1000; i++) {
+            List<FactorialModel.Observation> observations = new ArrayList<>();
+            for (int fork = 0; fork < 3 * 2 * values; fork++) {
+                double noise = (fork % values == 0 ? 0.15 : 0.01) * random.nextGaussian();
+                observations.add(new FactorialModel.Observation(
+                        List.of("" + fork % values, "" + fork / values % 2), fork / values / 2, Math.exp(noise)));
+            }
+            count += effectsOf(observations).all().stream()
+                            .anyMatch(effect ->
+                                    effect.matters() || effect.interaction().isPresent())
+                    ? 1
+                    : 0;
+        }
+        assertThat(count).isLessThanOrEqualTo(50);
+    }
+
+    @Test
+    void shouldFindTheBestValueThroughMissingCells() {
+        List<FactorialModel.Observation> observations = new ArrayList<>();
+        for (String cell : List.of("x p 100", "z s 10", "y p 50", "y s 50", "w t 1")) {
+            for (int round = 0; round < 4; round++) {
+                List<String> fields = List.of(cell.split(" "));
+                observations.add(
+                        new FactorialModel.Observation(fields.subList(0, 2), round, Double.parseDouble(fields.get(2))));
+            }
+        }
+        Effects effects = effectsOf(observations);
+
+        assertThat(effects.all().get(0).best()).isEqualTo("z");
+        assertThat(effects.uncompared(effects.all().get(0))).containsExactly("x", "w");
+    }
+
+    private static Effects effectsOf(List<FactorialModel.Observation> observations) {
+        return new Effects(
+                Metrics.P50,
+                List.of("a", "b"),
+                observations.stream()
+                        .map(FactorialModel.Observation::cell)
+                        .distinct()
+                        .toList(),
+                FactorialModel.fit(observations).orElseThrow());
     }
 
     @Test

@@ -100,6 +100,7 @@ public final class JarSource implements BenchmarkSource {
         final List<String> baselines = requested.get(AGAINST);
         if (baselines.isEmpty()
                 && requested.declaredVariants().isEmpty()
+                && !requested.get(AFFECTED)
                 && !requested.get(ExperimentKeys.FAIL_ON_REGRESSION)) {
             return List.of(PlannedVariant.named("jar").withBuild(jar.toString()));
         }
@@ -204,7 +205,7 @@ public final class JarSource implements BenchmarkSource {
     public Plan select(final Plan plan) {
         catalogs.forEach(catalog -> warnOfStaleBuild(catalog.variant()));
         final Selection selection;
-        if (cannotDiffer(plan)) {
+        if (plan.rows().hasComparison() && cannotDiffer(plan)) {
             selection = new Selection(
                     Map.of(),
                     "the sides have identical code and settings; build again if you expected a change, or measure them with --rounds "

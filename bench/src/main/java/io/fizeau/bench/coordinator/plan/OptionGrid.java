@@ -145,6 +145,7 @@ final class OptionGrid {
     private static List<Axis> declared(final ConfiguredTransport transport) {
         final List<Axis> axes = new ArrayList<>();
         Stream.concat(transport.transport().options().stream(), CommonOptions.all().stream())
+                .filter(option -> !option.equals(CommonOptions.SENDS))
                 .forEach(option -> axes.add(new Axis(0, transport.spec().transport(), option, List.of())));
         for (int i = 0; i < transport.layers().size(); i++) {
             for (final Option<?> option : transport.layers().get(i).layer().options()) {

@@ -46,6 +46,11 @@ public record RoundPolicy(int rounds, Optional<Duration> timeLimit, boolean isSl
         final boolean isSliced = !experiment.get(NO_SLICES)
                 && !needsUnslicedTail(experiment, catalog)
                 && host.canStopProcesses().getAsBoolean();
+        final boolean isLoneJar =
+                experiment.kind() == ExperimentKind.JAR && experiment.variants().size() == 1;
+        if (isOpenEnded && isLoneJar && !experiment.has(PRECISION) && !experiment.has(TIME_LIMIT)) {
+            return new RoundPolicy(Verdict.MIN_ROUNDS, Optional.empty(), isSliced);
+        }
         if (isOpenEnded && !experiment.isReplicated()) {
             final Duration timeLimit = experiment.has(TIME_LIMIT) ? experiment.get(TIME_LIMIT) : preset.timeLimit();
             return new RoundPolicy(Verdict.MIN_ROUNDS, Optional.of(timeLimit), isSliced);

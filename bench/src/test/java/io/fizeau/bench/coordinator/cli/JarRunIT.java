@@ -95,7 +95,8 @@ class JarRunIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "run JARS/new.jar | needs either one --against",
+                "run JARS/new.jar --fail-on-regression | needs either one --against",
+                "run JARS/new.jar --affected | needs either one --against",
                 "run JARS/none.jar --against self | does not exist",
                 "run JARS/text.jar --against self | is not a jar",
                 "run JARS/new.jar --against JARS/bare.jar | is not a JMH jar",
@@ -134,6 +135,13 @@ class JarRunIT {
                             .error())
                     .contains(key.option() + " does not apply to a jar");
         });
+    }
+
+    @Test
+    void shouldPlanAJarWithoutABaseline() {
+        assertThat(DryRun.of(home, arguments("run JARS/new.jar")).plan())
+                .contains("Demo.annotated: warm-up 2 x 3000 ms")
+                .doesNotContain("identical", "Not measured");
     }
 
     @Test
