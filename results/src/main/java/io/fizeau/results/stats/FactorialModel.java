@@ -27,9 +27,6 @@ public final class FactorialModel {
     /** With fewer degrees of freedom, the pairs are omitted too. */
     private static final int MIN_DEGREES_OF_FREEDOM = 2;
 
-    /** A variance within this factor of the pooled one keeps the pooled degrees of freedom. */
-    private static final double NOISIER_FACTOR = 1.25;
-
     private static final double RANK_THRESHOLD = 1e-10;
     private static final double MIN_FREEDOM = 1e-6;
 
@@ -201,7 +198,7 @@ public final class FactorialModel {
 
     /**
      * Some settings are noisier than others. So the variance is the larger of the pooled one and that from the residuals of the cells
-     * involved (MacKinnon and White's HC2). A clearly larger one has the degrees of freedom of Welch and Satterthwaite.
+     * involved (MacKinnon and White's HC2). The latter has the degrees of freedom of Welch and Satterthwaite.
      */
     private RatioEstimate contrast(final Map<Integer, Double> weights, final int count) {
         final double[] influence = new double[termIndexes.size()];
@@ -232,8 +229,7 @@ public final class FactorialModel {
             // Adding 2 here, and subtracting it below, removes the bias of squaring an estimated variance.
             spread += part * part / (Math.max(1, cell.degreesOfFreedom()) + 2);
         }
-        final double freedom =
-                own > NOISIER_FACTOR * pooled ? Math.max(1, own * own / spread - 2) : Double.POSITIVE_INFINITY;
+        final double freedom = own > pooled ? Math.max(1, own * own / spread - 2) : Double.POSITIVE_INFINITY;
         return RatioEstimate.ofLogs(
                 0,
                 count,
