@@ -54,7 +54,7 @@ public final class FactorialModel {
      *
      * @param squares their sum of squares, each corrected for its leverage.
      */
-    private record CellNoise(int[] indexes, double squares, double degreesOfFreedom) {
+    private record CellNoise(List<Integer> indexes, double squares, double degreesOfFreedom) {
         CellNoise plus(final CellNoise other) {
             return new CellNoise(indexes, squares + other.squares, degreesOfFreedom + other.degreesOfFreedom);
         }
@@ -102,7 +102,7 @@ public final class FactorialModel {
                         .sum();
         final double residual = Math.log(observation.value()) - fittedLog(observation.cell(), observation.block());
         return new CellNoise(
-                indexes(observation.cell(), firstBlock),
+                Arrays.stream(indexes(observation.cell(), firstBlock)).boxed().toList(),
                 freedom > MIN_FREEDOM ? residual * residual / freedom : 0,
                 freedom);
     }
@@ -221,7 +221,7 @@ public final class FactorialModel {
         for (final CellNoise cell : noiseByCell.values()) {
             final double part = cell.squares()
                     * Math.pow(
-                            Arrays.stream(cell.indexes())
+                            cell.indexes().stream()
                                     .mapToDouble(index -> influence[index])
                                     .sum(),
                             2);
