@@ -126,7 +126,6 @@ class TuningTest {
                                         effect.matters() || effect.interaction().isPresent()))
                 .count();
 
-        System.out.println(wrongCount + " of " + count + " grids without an effect named one, or a winner");
         assertThat(wrongCount).isLessThanOrEqualTo(count / 20);
     }
 
