@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,10 +61,12 @@ class ParquetStoreIT {
                 Files.createDirectories(first.resolve("histograms")).resolve("000-timeline.csv"),
                 TimelineBin.CSV_HEADER + "\n5,10,2,8000,9000,0,700,0,0,0,0\n");
 
+        final Path tuning = Path.of("reference/tuning.zip");
+
         assertThat(export(first, second, sweep).problems()).isEmpty();
 
         final Map<StoreTable, List<List<Object>>> expected = StoreFixture.records(first, second, sweep);
-        for (final StoreTable table : StoreTable.values()) {
+        for (final StoreTable table : EnumSet.complementOf(EnumSet.of(StoreTable.EFFECTS))) {
             assertThat(ApacheParquetReader.read(store, table))
                     .as(table.label())
                     .isNotEmpty()
@@ -75,6 +78,12 @@ class ParquetStoreIT {
                         "forks/month=2026-01/000001.parquet",
                         "forks/month=2026-02/000002.parquet",
                         "forks/month=2026-03/000003.parquet");
+
+        assertThat(export(tuning).problems()).isEmpty();
+        assertThat(ApacheParquetReader.read(store, StoreTable.EFFECTS))
+                .hasSize(6)
+                .containsExactlyInAnyOrderElementsOf(
+                        StoreFixture.records(tuning).get(StoreTable.EFFECTS));
     }
 
     @Test
