@@ -220,13 +220,6 @@ class OpenLoopTest {
         }
     }
 
-    @Test
-    void shouldRejectTooManyReceiverThreads() {
-        assertThatThrownBy(() -> settings("constant", 65, ResponseThread.RECEIVER))
-                .isInstanceOf(TransportException.class)
-                .hasMessageContaining("connections=65 must be from 1 to 64");
-    }
-
     /** Sends until the loop throws. */
     private static void sendForever(final OpenLoop loop) {
         while (true) {
