@@ -24,7 +24,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 class AllocationIT {
     /** These need a link or a cluster, allocate by design (connections), or do not report allocation. */
     private static final Pattern EXCLUDED = Pattern.compile(
-            "LossRecovery|Competing|Blackout|Compression|Failover|Consensus|setUp|handshakes|Balancing|Caching");
+            "LossRecovery|Competing|Blackout|ColdStart|Compression|Failover|Consensus|setUp|handshakes|Balancing|Caching");
 
     private static final int BYTES = 1_024;
 

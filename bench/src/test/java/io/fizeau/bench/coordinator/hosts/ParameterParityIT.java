@@ -87,6 +87,8 @@ class ParameterParityIT {
             Map.entry("expiry", client("7s")),
             Map.entry("inFlight", client("7")),
             Map.entry("keys", client("777")),
+            Map.entry("limit", client("7s")),
+            Map.entry("pause", client("7s")),
             Map.entry("load", client("0.7")),
             Map.entry("policy", client("tied")),
             Map.entry("seed", client("7")),
