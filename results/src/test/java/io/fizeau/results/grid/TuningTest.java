@@ -88,7 +88,7 @@ class TuningTest {
                 .containsPattern(
                         "best +'aeron-udp\\?mtu=8192&idle=spin&termLength=\\w+' is 1\\.[67]x faster \\(.*\\) than aeron-udp\n")
                 .containsPattern("ties +aeron-udp\\(8192,spin,\\w+\\), aeron-udp\\(8192,spin,\\w+\\)\n")
-                .containsPattern("idle +spin +sleep is 8\\dx slower.*\n +mtu +8192 .*\n +termLength +any ")
+                .containsPattern("idle +spin +sleep is 8\\dx slower.*\n +mtu +8192 .*\n +termLength +unknown ")
                 .containsSubsequence("effect on p50", "confirmation", "screening: 4 of 27")
                 .doesNotContain("#1", "invalid");
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(28).allMatch(line -> line.length() <= 100);
