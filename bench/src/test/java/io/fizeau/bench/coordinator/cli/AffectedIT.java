@@ -208,7 +208,7 @@ class AffectedIT {
         assertThat(merged.out() + merged.err())
                 .contains(
                         "Demo.cached kind=a, Demo.cached kind=c",
-                        "REGRESSED. 1 worse, 0 undecided, 0 passed; 2 benchmarks not measured")
+                        "REGRESSED. 1 worse, 0 undecided, 0 passed, with a threshold of 10 %; 2 benchmarks not measured")
                 .doesNotContain("INCOMPLETE");
     }
 
