@@ -18,10 +18,11 @@ public final class CommonOptions {
 
     /** The idle strategy of internal threads. If it is explicit, it also applies to a harness's thread that polls the transport. */
     public static final Option<IdleMode> IDLE = Option.choice(
-            "idle",
-            IdleMode.class,
-            IdleMode.BACKOFF,
-            "idle strategy of the transport's internal threads; if set explicitly, also of the harness's polling threads");
+                    "idle",
+                    IdleMode.class,
+                    IdleMode.BACKOFF,
+                    "idle strategy of the transport's internal threads; if set explicitly, also of the harness's polling threads")
+            .differingWhenUnset();
 
     /**
      * The batch size. Datagram transports apply it only if it is set explicitly: see

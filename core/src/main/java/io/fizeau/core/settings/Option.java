@@ -31,6 +31,7 @@ public final class Option<T> {
     private final Function<String, T> parser;
     private final Map<Relief, Optional<T>> remedies; // empty stands for a larger value
     private final boolean describesServer;
+    private final boolean differsWhenUnset;
 
     private Option(
             final String name,
@@ -38,7 +39,7 @@ public final class Option<T> {
             final String allowedValues,
             final String description,
             final Function<String, T> parser) {
-        this(name, defaultValue, allowedValues, description, parser, Map.of(), false);
+        this(name, defaultValue, allowedValues, description, parser, Map.of(), false, false);
     }
 
     private Option(
@@ -48,7 +49,8 @@ public final class Option<T> {
             final String description,
             final Function<String, T> parser,
             final Map<Relief, Optional<T>> remedies,
-            final boolean describesServer) {
+            final boolean describesServer,
+            final boolean differsWhenUnset) {
         if (!NAME_PATTERN.matcher(name).matches()) {
             throw new IllegalArgumentException("option name '" + name + "' is not of the form " + NAME_PATTERN);
         }
@@ -59,6 +61,7 @@ public final class Option<T> {
         this.parser = parser;
         this.remedies = Map.copyOf(remedies);
         this.describesServer = describesServer;
+        this.differsWhenUnset = differsWhenUnset;
     }
 
     /**
@@ -171,7 +174,8 @@ public final class Option<T> {
     private Option<T> withRemedy(final Relief relief, final Optional<T> value) {
         final Map<Relief, Optional<T>> all = new HashMap<>(remedies);
         all.put(relief, value);
-        return new Option<>(name, defaultValue, allowedValues, description, parser, all, describesServer);
+        return new Option<>(
+                name, defaultValue, allowedValues, description, parser, all, describesServer, differsWhenUnset);
     }
 
     /**
@@ -179,12 +183,25 @@ public final class Option<T> {
      * Specs that differ only in such options count as one transport: they share a name and a TCK result.
      */
     public Option<T> describingServer() {
-        return new Option<>(name, defaultValue, allowedValues, description, parser, remedies, true);
+        return new Option<>(name, defaultValue, allowedValues, description, parser, remedies, true, differsWhenUnset);
     }
 
     /** Returns whether the option was declared with {@link #describingServer()}. */
     public boolean describesServer() {
         return describesServer;
+    }
+
+    /**
+     * Returns a copy which declares that no value has the effect of leaving the option unset, as for a window that is then auto-tuned.
+     * The baseline of a tuning leaves it unset.
+     */
+    public Option<T> differingWhenUnset() {
+        return new Option<>(name, defaultValue, allowedValues, description, parser, remedies, describesServer, true);
+    }
+
+    /** Returns whether the option was declared with {@link #differingWhenUnset()}. */
+    public boolean differsWhenUnset() {
+        return differsWhenUnset;
     }
 
     /**

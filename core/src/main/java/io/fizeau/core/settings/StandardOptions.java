@@ -26,9 +26,10 @@ public final class StandardOptions {
      * {@link io.fizeau.core.transport.Guarantee#ORDERED}. A suite that needs that guarantee sets it.
      */
     public static final Option<Boolean> ORDERED = Option.flag(
-            "ordered",
-            false,
-            "deliver the messages of independent calls or streams in order, as the one-way suites need; use the same value on both sides");
+                    "ordered",
+                    false,
+                    "deliver the messages of independent calls or streams in order, as the one-way suites need; use the same value on both sides")
+            .differingWhenUnset();
 
     private static final int MAX_SOCKET_BUFFER_BYTES = 1 << 30;
 

@@ -14,7 +14,6 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SpecLabels;
-import io.fizeau.results.run.SpecOptions;
 import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
@@ -360,16 +359,15 @@ final class ScenarioGrouper {
                 .or(() -> candidates.stream().findFirst());
     }
 
-    /** Returns the row from whose spec a finalist of a tuning was derived. */
-    private static Optional<Row> untuned(final Row row, final List<Row> scenario) {
-        final SpecOptions spec = SpecOptions.parse(row.key().transport());
+    /** Returns the row with which a tuning compares a finalist. */
+    private Optional<Row> untuned(final Row row, final List<Row> scenario) {
         return scenario.stream()
                 .filter(other -> TuningStage.CONFIRMATION.includes(other.key().params()))
                 .filter(other -> LinkParameter.TCP_SETTINGS.stream()
                         .allMatch(
                                 name -> other.key().param(name).equals(row.key().param(name))))
-                .filter(other -> spec.refines(SpecOptions.parse(other.key().transport())))
-                .max(Comparator.comparingInt(other -> other.key().transport().length()));
+                .filter(other -> other.key().transport().equals(run.tunedFrom(row.key())))
+                .findFirst();
     }
 
     /** Returns whether a row is compared with the same row without its qualifiers. */

@@ -22,7 +22,6 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -209,22 +209,23 @@ public final class ParameterGrid {
         return new Effects(metric, factors, members.keySet(), model);
     }
 
-    /** Returns the best rows by the model. They include the best measured row, whose lead may come from an interaction of three options. */
+    /**
+     * Returns the best combinations of a tuning by the model, other than its baseline. They include the best measured one, whose lead may
+     * come from an interaction of three options.
+     */
     public List<RowKey> finalists() {
         final double sign = metric.better() == MetricDirection.HIGHER ? -1 : 1;
-        final ScenarioMember bestMeasured = Collections.min(
-                members.values(),
-                Comparator.comparingDouble(
-                        member -> sign * evaluation.value(member, metric).value()));
-        return Stream.concat(
-                        Stream.of(bestMeasured),
-                        members.entrySet().stream()
-                                .sorted(Comparator.comparingDouble(cell -> sign * model.fitted(cell.getKey())))
-                                .map(Map.Entry::getValue))
-                .filter(member -> sign
-                                * Math.log(evaluation.value(member, metric).value()
-                                        / evaluation.value(bestMeasured, metric).value())
-                        < Math.log(HOPELESS_FACTOR))
+        final ToDoubleFunction<ScenarioMember> logCost =
+                member -> sign * Math.log(evaluation.value(member, metric).value());
+        final List<ScenarioMember> byModel = members.entrySet().stream()
+                .sorted(Comparator.comparingDouble(cell -> sign * model.fitted(cell.getKey())))
+                .map(Map.Entry::getValue)
+                .filter(member -> !evaluation.run().tunedFrom(member.key()).isEmpty())
+                .toList();
+        return byModel.stream().min(Comparator.comparingDouble(logCost)).stream()
+                .flatMap(best -> Stream.concat(Stream.of(best), byModel.stream())
+                        .filter(member -> logCost.applyAsDouble(member) - logCost.applyAsDouble(best)
+                                < Math.log(HOPELESS_FACTOR)))
                 .map(ScenarioMember::key)
                 .distinct()
                 .limit(FINALISTS)

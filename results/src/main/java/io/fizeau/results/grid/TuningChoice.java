@@ -16,27 +16,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The answer of a tuning for one spec, from its confirmation alone. Immutable.
  *
- * @param baseline the spec without the tuned options.
+ * @param baseline the spec with the defaults of the tuned options.
  * @param finalists the comparison of each finalist with it, the best first.
  * @param ties the other finalists that are not shown to be worse than the {@link #winner}; none without one.
  */
 public record TuningChoice(ScenarioMember baseline, List<MetricComparison> finalists, List<ScenarioMember> ties) {
     /** Returns the answers of a run; none unless it is a tuning that has reached its confirmation. */
     public static List<TuningChoice> allOf(final RunEvaluation evaluation) {
-        final Set<RowKey> screened = evaluation.run().rows().stream()
-                .map(Row::key)
-                .filter(key -> TuningStage.SCREENING.includes(key.params()))
-                .map(key -> new RowKey(key.benchmark(), TuningStage.CONFIRMATION.applyTo(key.params())))
-                .collect(Collectors.toSet());
         final Map<RowKey, List<MetricComparison>> finalistsByBaseline = evaluation.scenarios().stream()
                 .flatMap(scenario -> scenario.members().stream()
-                        .filter(member -> screened.contains(member.key()))
+                        .filter(member -> TuningStage.CONFIRMATION.includes(
+                                        member.key().params())
+                                && !evaluation.run().tunedFrom(member.key()).isEmpty())
                         .flatMap(member -> evaluation.comparison(member, evaluation.leadMetric(scenario)).stream()))
                 .collect(Collectors.groupingBy(MetricComparison::baseline, LinkedHashMap::new, Collectors.toList()));
         return finalistsByBaseline.values().stream()

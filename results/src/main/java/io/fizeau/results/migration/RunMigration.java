@@ -16,7 +16,7 @@ public final class RunMigration {
 
     /** The step at index 0 reads version 1. Version 5 only added a form of chart. */
     private static final List<RunStep> STEPS =
-            List.of(new Manifest1(), new Manifest2(), new Manifest3(), manifest -> {});
+            List.of(new Manifest1(), new Manifest2(), new Manifest3(), manifest -> {}, new Manifest5());
 
     private final List<RunStep> steps;
 

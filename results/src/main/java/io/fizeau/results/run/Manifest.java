@@ -61,7 +61,7 @@ public record Manifest(
         String impairment,
         ComparisonPlan comparison) {
     /** The schema that this release writes. {@code RunMigration} converts the earlier ones. */
-    public static final String SCHEMA = "fizeau.manifest/5";
+    public static final String SCHEMA = "fizeau.manifest/6";
 
     /**
      * Returns the commit of a run's or a variant's build, with the suffix {@code -dirty} if the build had local

@@ -162,7 +162,8 @@ final class ManifestReader {
                 flag(node, "plugin", false),
                 text(node, "baseSpec"),
                 texts(node.path("serverOptions")),
-                text(node, "titleOption"));
+                text(node, "titleOption"),
+                text(node, "tunedFrom"));
     }
 
     private static TckOutcome tck(final JsonNode node) {

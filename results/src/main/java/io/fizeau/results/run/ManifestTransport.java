@@ -18,6 +18,7 @@ import java.util.List;
  * @param baseSpec the spec without layers and built-in security; empty if the spec has neither.
  * @param serverOptions the names of the transport's options that describe the server or the request.
  * @param titleOption the option whose value stands for the transport in a title; empty if there is none.
+ * @param tunedFrom the spec with which a tuning compares this combination of options; empty for any other, and for that spec itself.
  */
 public record ManifestTransport(
         String spec,
@@ -30,4 +31,5 @@ public record ManifestTransport(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean plugin,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String baseSpec,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> serverOptions,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String titleOption) {}
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String titleOption,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String tunedFrom) {}

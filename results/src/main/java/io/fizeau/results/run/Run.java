@@ -87,6 +87,11 @@ public record Run(
                 .or(() -> manifest.transport(key.transport()));
     }
 
+    /** Returns the spec of the baseline if a row is another combination of a tuning, and otherwise an empty string. */
+    public String tunedFrom(final RowKey key) {
+        return transport(key).map(ManifestTransport::tunedFrom).orElse("");
+    }
+
     /** Returns a key that is equal only for a run and its copies. A JMH JSON file is identified by its path. */
     public Object identity() {
         return manifest.startedAt().isEmpty()

@@ -34,11 +34,4 @@ public record SpecOptions(List<String> stack, Map<String, String> values) {
     public List<List<String>> shape() {
         return List.of(stack, List.copyOf(values.keySet()));
     }
-
-    /** Returns whether this is another spec with further options. */
-    public boolean refines(final SpecOptions other) {
-        return stack.equals(other.stack)
-                && values.size() > other.values.size()
-                && values.entrySet().containsAll(other.values.entrySet());
-    }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 public enum TuningStage {
     /** All combinations of the options, in few rounds. They have no baseline. */
     SCREENING,
-    /** The best of them and the spec without those options, in new rounds. */
+    /** The best of them and the spec with the defaults of those options, in new rounds. */
     CONFIRMATION;
 
     /** The name of that parameter. */

@@ -43,16 +43,7 @@ final class DerivedSettings {
                                         ? run.transportName(row.key().transport())
                                         : row.key().variant(),
                                 any -> new LinkedHashMap<>());
-                final Map<String, String> derived =
-                        new TreeMap<>(TransportParameter.parse(fork.note(Notes.SETTINGS.client()))
-                                .options());
-                derived.keySet()
-                        .retainAll(List.of(
-                                fork.note(Notes.NON_DEFAULT_OPTIONS.client()).split(",", -1)));
-                derived.keySet()
-                        .removeAll(TransportParameter.parse(row.key().transport())
-                                .options()
-                                .keySet());
+                final Map<String, String> derived = of(row, fork);
                 if (WorkloadLabel.isRequest(row.key().params())) {
                     derived.remove("wait"); // a detail of the client, which is not under test
                 }
@@ -66,6 +57,19 @@ final class DerivedSettings {
                 bySuite.entrySet().stream()
                         .map(suite -> describe(suite.getKey(), suite.getValue()))
                         .toList());
+    }
+
+    /** Returns the options of a fork's transport that are neither in its row's spec nor at their listed defaults. */
+    static Map<String, String> of(final Row row, final ForkResult fork) {
+        final Map<String, String> derived = new TreeMap<>(
+                TransportParameter.parse(fork.note(Notes.SETTINGS.client())).options());
+        derived.keySet()
+                .retainAll(List.of(fork.note(Notes.NON_DEFAULT_OPTIONS.client()).split(",", -1)));
+        derived.keySet()
+                .removeAll(TransportParameter.parse(row.key().transport())
+                        .options()
+                        .keySet());
+        return derived;
     }
 
     /** States first what all rows share. */

@@ -16,9 +16,12 @@ import io.fizeau.results.grid.Effect;
 import io.fizeau.results.grid.Effects;
 import io.fizeau.results.grid.ParameterGrid;
 import io.fizeau.results.grid.TuningChoice;
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.SpecOptions;
 import io.fizeau.results.run.TuningStage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The effects of a run's grids, and the answers of a tuning, as text and as JSON. Stateless. */
@@ -104,20 +107,17 @@ public final class EffectTables {
                             + ": ";
             final boolean isTested =
                     choice.finalists().stream().anyMatch(each -> each.verdict().isTested());
+            final String baseline = baselineSpec(choice);
             lines.add(new LabeledText(
                     "best",
                     prefix
                             + choice.winner()
                                     .map(best -> ShellCommand.quoted(best.row().transport()) + " is "
                                             + best.outcomeText() + " than "
-                                            + choice.baseline().name())
+                                            + baseline)
                                     .orElse(
                                             isTested
-                                                    ? "keep "
-                                                            + ShellCommand.quoted(choice.baseline()
-                                                                    .key()
-                                                                    .transport())
-                                                            + ": no combination was shown to be better"
+                                                    ? "keep " + baseline + ": no combination was shown to be better"
                                                     : "unknown, because the confirmation has no verdict")));
             LabeledText.of(
                             "ties",
@@ -127,6 +127,20 @@ public final class EffectTables {
                     .forEach(lines::add);
         }
         return lines;
+    }
+
+    /** Returns the spec of the baseline, with the value that the run derived for any tuned option that it lacks. */
+    private static String baselineSpec(final TuningChoice choice) {
+        final Row row = choice.baseline().row();
+        final Map<String, String> tuned =
+                SpecOptions.parse(choice.finalists().get(0).row().transport()).values();
+        final String derived = row.successfulForks().stream()
+                .flatMap(fork -> DerivedSettings.of(row, fork).entrySet().stream())
+                .filter(option -> tuned.containsKey(option.getKey()))
+                .map(option -> option.getKey() + '=' + option.getValue())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return ShellCommand.quoted(row.key().transport()) + (derived.isEmpty() ? "" : " (with " + derived + ')');
     }
 
     /** Returns a record for each value of a factor but its best one, and for each interaction. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.OutputFormat;
+import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunArgument;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.TuningStage;
@@ -25,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A tuning of 27 combinations, from its run folder to its text. */
 class TuningTest {
@@ -92,6 +96,43 @@ class TuningTest {
                 .containsSubsequence("effect on p50", "confirmation", "screening: 4 of 27")
                 .doesNotContain("#1", "invalid");
         assertThat(text.lines()).hasSizeLessThanOrEqualTo(28).allMatch(line -> line.length() <= 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.18, true", "5.6, false"})
+    void shouldConfirmAgainstABaselineThatIsACombinationItself(double factor, boolean wins) {
+        String baseline = "aeron-udp?mtu=1408";
+        String other = "aeron-udp?mtu=8192";
+        Random random = new Random(3);
+        RunFolderBuilder run = new RunFolderBuilder(directory.resolve("run"))
+                .rounds(4, 4)
+                .transport("tcp-nio", "spin")
+                .transport(baseline, "spin")
+                .transport(other, "spin");
+        run.manifest().put("schema", Manifest.SCHEMA);
+        run.manifest().withObject("/transports/2").put("tunedFrom", baseline);
+        run.manifest()
+                .putObject("order")
+                .putArray(TuningStage.PARAMETER)
+                .add("confirmation")
+                .add("screening");
+        for (int round = 0; round < 4; round++) {
+            addFork(run, round, TuningStage.CONFIRMATION, "tcp-nio", 50_000, random);
+            for (TuningStage stage : TuningStage.values()) {
+                addFork(run, round, stage, baseline, 10_000, random);
+                addFork(run, round, stage, other, factor * 10_000, random);
+            }
+        }
+
+        RunEvaluation evaluation = RunEvaluation.of(RunReader.read(run.write()));
+
+        assertThat(ParameterGrid.allOf(evaluation).get(0).finalists())
+                .extracting(RowKey::transport)
+                .containsExactly(other);
+        assertThat(TuningChoice.allOf(evaluation)).singleElement().satisfies(choice -> {
+            assertThat(choice.baseline().key().transport()).isEqualTo(baseline);
+            assertThat(choice.winner().isPresent()).isEqualTo(wins);
+        });
     }
 
     @Test

@@ -42,12 +42,13 @@ abstract class AeronTransport extends BaseTransport {
             DriverIdleChoice.AUTO,
             "idle strategy of the embedded media driver's threads");
     static final Option<Integer> TERM_LENGTH = Option.bytes(
-            "termLength",
-            1 << 20,
-            1 << 16,
-            1 << 30,
-            "term length: a connection has three terms per direction, and a message is at most an eighth of a term; unless set"
-                    + " explicitly, a run raises it for few connections and for long messages");
+                    "termLength",
+                    1 << 20,
+                    1 << 16,
+                    1 << 30,
+                    "term length: a connection has three terms per direction, and a message is at most an eighth of a term; unless set"
+                            + " explicitly, a run raises it for few connections and for long messages")
+            .differingWhenUnset();
     static final Option<Duration> LIVENESS =
             StandardOptions.liveness(Duration.ofSeconds(5), Duration.ofSeconds(1), Duration.ofSeconds(60));
 

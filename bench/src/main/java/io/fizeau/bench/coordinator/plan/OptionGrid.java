@@ -56,6 +56,7 @@ final class OptionGrid {
 
     /**
      * Returns a transport with the options that have one value, followed by each possible combination of those that have several.
+     * The first has the defaults of the latter, so that no suite derives other values for it. It can be a combination itself.
      *
      * @param skipped receives the reason for each impossible combination, by spec.
      * @throws ExperimentException if a value is invalid, a name is ambiguous, or the grid is too large.
@@ -71,11 +72,18 @@ final class OptionGrid {
                 axes.stream().filter(each -> each.values().size() == 1).toList()) {
             origin = axis.apply(origin, axis.values().get(0));
         }
-        final List<ConfiguredTransport> transports = new ArrayList<>(List.of(registry.resolve(origin)));
         final List<Axis> crossed =
                 axes.stream().filter(axis -> axis.values().size() > 1).toList();
-        for (final TransportSpec spec : crossed.isEmpty() ? List.<TransportSpec>of() : cross(origin, crossed)) {
-            originByCombination.put(spec.text(), origin.text());
+        if (crossed.isEmpty()) {
+            return List.of(registry.resolve(origin));
+        }
+        final TransportSpec baseline = withDefaults(registry.resolve(origin), crossed);
+        final List<ConfiguredTransport> transports = new ArrayList<>(List.of(registry.resolve(baseline)));
+        for (final TransportSpec spec : cross(origin, crossed)) {
+            originByCombination.put(spec.text(), baseline.text());
+            if (spec.text().equals(baseline.text())) {
+                continue;
+            }
             try {
                 final ConfiguredTransport combination = registry.resolve(spec);
                 combination.effectiveSettings(); // checks the options against each other
@@ -85,6 +93,18 @@ final class OptionGrid {
             }
         }
         return transports;
+    }
+
+    private static TransportSpec withDefaults(final ConfiguredTransport transport, final List<Axis> axes) {
+        final TransportSpec effective = transport.effectiveSpec();
+        TransportSpec spec = transport.spec();
+        for (final Axis axis : axes) {
+            final String value = axis.valueIn(effective);
+            if (!axis.option().differsWhenUnset() && !value.isEmpty()) {
+                spec = axis.apply(spec, value);
+            }
+        }
+        return spec;
     }
 
     private List<TransportSpec> cross(final TransportSpec origin, final List<Axis> axes) {
@@ -155,7 +175,14 @@ final class OptionGrid {
         return axes;
     }
 
-    /** Returns the spec from which one was derived by crossing options; otherwise the spec itself. */
+    /** Returns the baseline of each combination that is not one itself, by spec. */
+    Map<String, String> baselines() {
+        final Map<String, String> baselines = new HashMap<>(originByCombination);
+        baselines.entrySet().removeIf(combination -> combination.getKey().equals(combination.getValue()));
+        return Map.copyOf(baselines);
+    }
+
+    /** Returns the baseline of a combination; otherwise the spec itself. */
     String origin(final String spec) {
         return originByCombination.getOrDefault(spec, spec);
     }
@@ -200,6 +227,19 @@ final class OptionGrid {
         boolean isNamed(final String name) {
             return List.of(option.name(), fullName(), part.name() + '.' + option.name())
                     .contains(name);
+        }
+
+        /** Returns the option's value in an effective spec, spelt as the equal one of the values. */
+        String valueIn(final TransportSpec effective) {
+            final SpecPart effectivePart =
+                    index == 0 ? effective.transport() : effective.layers().get(index - 1);
+            final String text = effectivePart.options().getOrDefault(option.name(), option.defaultText());
+            // An automatic value depends on the CPUs and the threads of the fork.
+            final String value = option.defaultText().equals("auto") ? option.defaultText() : text;
+            return values.stream()
+                    .filter(each -> option.parse(each).equals(option.parse(value)))
+                    .findFirst()
+                    .orElse(value);
         }
 
         TransportSpec apply(final TransportSpec spec, final String value) {

@@ -145,7 +145,7 @@ public final class SuitePlanner implements RowCatalog {
         if (experiment.get(FLAMEGRAPH)) {
             rows.forEach(row -> validation.checkProfiling(row, fork.apply(row).options()));
         }
-        final Optional<Tuning> tuning = Tuning.of(schedule);
+        final Optional<Tuning> tuning = Tuning.of(schedule, grid);
         final Schedule certain = tuning.map(Tuning::certain).orElse(schedule);
         return new SuitePlan(
                 rows.stream().filter(Set.copyOf(certain.rows())::contains).toList(),
@@ -198,7 +198,7 @@ public final class SuitePlanner implements RowCatalog {
         }
     }
 
-    /** Only a confirmation needs the spec from which the combinations were derived. */
+    /** Only a confirmation needs the baseline of the combinations, unless it is one of them. */
     private static List<PlannedRow> withoutUnusedOrigins(
             final List<PlannedRow> rows, final OptionGrid grid, final Map<String, String> skipped) {
         final Set<String> origins = rows.stream()
@@ -213,6 +213,7 @@ public final class SuitePlanner implements RowCatalog {
         });
         return rows.stream()
                 .filter(row -> TuningStage.CONFIRMATION.includes(row.params())
+                        || grid.isCombination(row)
                         || !origins.contains(TransportRows.transport(row)))
                 .toList();
     }

@@ -33,8 +33,9 @@ import java.util.stream.Stream;
  * them are planned. Immutable.
  *
  * @param all the rows of both, with each combination as a possible finalist.
+ * @param baselines the spec with the defaults of the tuned options, for the spec of each other combination.
  */
-public record Tuning(Schedule all) {
+public record Tuning(Schedule all, Map<String, String> baselines) {
     /** With fewer degrees of freedom, the intervals of the effects would be too wide. */
     private static final int MIN_DEGREES_OF_FREEDOM = 8;
 
@@ -108,13 +109,17 @@ public record Tuning(Schedule all) {
     }
 
     /** Returns the tuning of a schedule; empty if it has no screening. */
-    static Optional<Tuning> of(final Schedule schedule) {
-        return Optional.of(new Tuning(schedule))
+    static Optional<Tuning> of(final Schedule schedule, final OptionGrid grid) {
+        return Optional.of(new Tuning(schedule, grid.baselines()))
                 .filter(tuning -> schedule.rows().stream().anyMatch(Tuning::isScreened));
     }
 
     private static boolean isScreened(final PlannedRow row) {
         return TuningStage.SCREENING.includes(row.params());
+    }
+
+    private boolean isCandidate(final PlannedRow row) {
+        return baselines.containsKey(TransportRows.transport(row));
     }
 
     private static RowKey asFinalist(final String benchmark, final Map<String, String> params) {
@@ -141,6 +146,7 @@ public record Tuning(Schedule all) {
     public Schedule typicalConfirmation() {
         return confirmation(screening().scenarios().stream()
                 .flatMap(rows -> rows.stream()
+                        .filter(this::isCandidate)
                         .collect(Collectors.groupingBy(row ->
                                 SpecOptions.parse(TransportRows.transport(row)).shape()))
                         .values()
@@ -157,6 +163,7 @@ public record Tuning(Schedule all) {
 
     private Predicate<PlannedRow> isCertainOr(final Set<RowKey> finalists) {
         final Set<RowKey> excluded = screening().rows().stream()
+                .filter(this::isCandidate)
                 .map(row -> asFinalist(row.benchmark(), row.params()))
                 .filter(key -> !finalists.contains(key))
                 .collect(Collectors.toSet());

@@ -64,12 +64,14 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
      * @param cacheDirectory the directory of cached TCK results.
      * @param skipTck true to use only cached results.
      * @param pluginNames the transports and layers that the plug-ins of the user provide.
+     * @param baselines see {@link io.fizeau.bench.coordinator.plan.Tuning#baselines()}.
      */
     List<ManifestTransport> transportEntries(
             final BuildInfo build,
             final Path cacheDirectory,
             final boolean skipTck,
             final Set<String> pluginNames,
+            final Map<String, String> baselines,
             final ProgressListener progress,
             final GracefulShutdown shutdown) {
         final Transports registry = registry(launch);
@@ -90,7 +92,8 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
                     TckResults.isRequired(transport, pluginNames, hasOtherLibraries())
                             ? tck.apply(transport)
                             : TckOutcome.NOT_APPLICABLE,
-                    pluginNames));
+                    pluginNames,
+                    baselines.getOrDefault(spec, "")));
         });
         return entries;
     }

@@ -19,6 +19,7 @@ import io.fizeau.bench.coordinator.plan.ForkPlan;
 import io.fizeau.bench.coordinator.plan.LinkRequirements;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
+import io.fizeau.bench.coordinator.plan.Tuning;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -136,6 +137,7 @@ final class SuiteTestbed implements Testbed {
                     context.settings().cacheDirectory().resolve("tck"),
                     experiment.get(SKIP_TCK),
                     variants.userPluginNames(variant),
+                    rows.tuning().map(Tuning::baselines).orElse(Map.of()),
                     progress,
                     shutdown);
             variantTransports.forEach(entry -> transports.putIfAbsent(entry.spec(), entry));

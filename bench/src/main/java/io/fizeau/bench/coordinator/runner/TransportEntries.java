@@ -24,13 +24,15 @@ final class TransportEntries {
      * @param metadata the metadata reported by the transport's own build.
      * @param tckResult the TCK result of that build.
      * @param pluginNames the transports and layers that the plug-ins of the user provide.
+     * @param tunedFrom see {@link ManifestTransport#tunedFrom()}.
      */
     static ManifestTransport of(
             final Transports registry,
             final ConfiguredTransport transport,
             final Map<String, Object> metadata,
             final TckOutcome tckResult,
-            final Set<String> pluginNames) {
+            final Set<String> pluginNames,
+            final String tunedFrom) {
         final Map<String, Object> fields = new LinkedHashMap<>(metadata);
         fields.put("tck", tckResult);
         fields.put("plugin", usesPlugin(transport, pluginNames));
@@ -42,6 +44,7 @@ final class TransportEntries {
         fields.put("serverOptions", ServerSpecs.optionNames(transport.transport()));
         final boolean hasUrl = transport.transport().options().contains(HttpClientOptions.URL);
         fields.put("titleOption", hasUrl ? HttpClientOptions.URL.name() : "");
+        fields.put("tunedFrom", tunedFrom);
         return JSON.convertValue(fields, ManifestTransport.class);
     }
 

@@ -41,7 +41,7 @@ class OptionGridTest {
                 .doesNotHaveDuplicates()
                 .contains("aeron-udp?mtu=4096&idle=sleep&termLength=1m");
         assertThat(tuning.screening().rounds()).isOne();
-        assertThat(specs(tuning.typicalConfirmation())).hasSize(4).startsWith("aeron-udp");
+        assertThat(specs(tuning.typicalConfirmation())).hasSize(4).startsWith("aeron-udp?mtu=1408");
         assertThat(tuning.typicalConfirmation().rounds()).isEqualTo(4);
     }
 
@@ -60,6 +60,30 @@ class OptionGridTest {
                         .screening()
                         .rounds())
                 .isEqualTo(rounds);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "aeron-udp | -p mtu=1408,8192 | aeron-udp?mtu=1408 | 1",
+                "aeron-udp | -p mtu=4096,8192 | aeron-udp?mtu=1408 | 2",
+                "tcp-nio | -p batchBytes=8k,64k -p noDelay=false,true | tcp-nio?batchBytes=64k&noDelay=true | 3",
+                "tcp-nio+zstd | -p zstd.level=9,19 | tcp-nio+zstd?level=1 | 2",
+                "aeron-udp | -p idle=spin,yield -p termLength=1m,4m | aeron-udp | 4"
+            })
+    void shouldCompareWithTheDefaultsAndNotWithWhatASuiteDerives(
+            String transport, String jmh, String baseline, int otherCount) {
+        Tuning tuning = plan("throughput", transport, jmh).tuning().orElseThrow();
+
+        assertThat(tuning.baselines()).hasSize(otherCount).doesNotContainKey(baseline);
+        assertThat(tuning.baselines().values()).containsOnly(baseline);
+        assertThat(tuning.typicalConfirmation().scenarios())
+                .isNotEmpty()
+                .allSatisfy(rows -> assertThat(rows.stream().map(TransportRows::transport))
+                        .hasSize(1 + Math.min(3, otherCount))
+                        .startsWith(baseline)
+                        .doesNotHaveDuplicates());
     }
 
     @Test

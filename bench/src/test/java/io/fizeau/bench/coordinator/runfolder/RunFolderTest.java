@@ -53,7 +53,7 @@ class RunFolderTest {
 
         JsonNode json =
                 new ObjectMapper().readTree(Files.readString(folder.path().resolve("manifest.json")));
-        assertThat(json.get("schema").asText()).isEqualTo("fizeau.manifest/5");
+        assertThat(json.get("schema").asText()).isEqualTo("fizeau.manifest/6");
         assertThat(json.get("complete").asBoolean()).isTrue();
         assertThat(json.get("rounds").get("seed").asLong()).isEqualTo(7);
         assertThat(json.get("transports").get(0).get("tck").get("verdict").asText())
@@ -110,6 +110,7 @@ class RunFolderTest {
                         false,
                         "",
                         List.of(),
+                        "",
                         "")),
                 List.of(new SkippedTransport("u", "why")),
                 List.of(),

@@ -65,9 +65,21 @@ class RunRecorderTest {
                         true,
                         "t",
                         List.of("url"),
-                        "url"),
+                        "url",
+                        "t?a=1+l"),
                 new ManifestTransport(
-                        "t", "t", List.of(), "spinning", true, "", TckOutcome.notRun("x"), false, "", List.of(), ""));
+                        "t",
+                        "t",
+                        List.of(),
+                        "spinning",
+                        true,
+                        "",
+                        TckOutcome.notRun("x"),
+                        false,
+                        "",
+                        List.of(),
+                        "",
+                        ""));
         RoundCounts rounds = new RoundCounts(6, 4, Long.MAX_VALUE - 1);
         List<SkippedTransport> skipped =
                 List.of(new SkippedTransport("u", "a"), new SkippedTransport("B.c", "b", true));
