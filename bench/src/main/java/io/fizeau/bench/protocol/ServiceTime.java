@@ -123,23 +123,30 @@ public final class ServiceTime {
         };
     }
 
-    /** Spins or blocks for the service time of a message. */
-    void serve(final long sequence) {
+    /**
+     * Spins or blocks for the service time of a message.
+     *
+     * @param limitNs the longest time.
+     * @param hasOwnThread whether the message has a thread that no other waits for.
+     */
+    void serve(final long sequence, final long limitNs, final boolean hasOwnThread) {
         final long nowNs = System.nanoTime();
-        final long deadlineNs;
-        if (distribution == Distribution.STALL) {
-            final long periodOffsetNs = (nowNs - startNs) % periodNs;
-            deadlineNs = periodOffsetNs < periodNs - timeNs ? nowNs : nowNs + periodNs - periodOffsetNs;
+        final long durationNs = Math.min(
+                limitNs, distribution == Distribution.STALL ? remainingStallNs(nowNs) : serviceTimeNs(sequence));
+        if (!isBlocking) {
+            while (System.nanoTime() - nowNs < durationNs) {
+                Thread.onSpinWait();
+            }
+        } else if (hasOwnThread) {
+            HandlerWaits.block(durationNs);
         } else {
-            deadlineNs = nowNs + serviceTimeNs(sequence);
+            HandlerWaits.blockDelivery(durationNs);
         }
-        if (isBlocking) {
-            HandlerWaits.block(deadlineNs - nowNs);
-            return;
-        }
-        while (System.nanoTime() - deadlineNs < 0) {
-            Thread.onSpinWait();
-        }
+    }
+
+    private long remainingStallNs(final long nowNs) {
+        final long periodOffsetNs = (nowNs - startNs) % periodNs;
+        return periodOffsetNs < periodNs - timeNs ? 0 : periodNs - periodOffsetNs;
     }
 
     private static ServiceTime parsePair(final Distribution distribution, final String text, final String durations) {

@@ -234,6 +234,7 @@ public final class ServerThread implements BenchmarkServer {
                 mode == PollMode.MEASUREMENT || awaitsClient ? POLLS_PER_NODE_POLL : WARM_UP_POLLS_PER_NODE_POLL;
         isSleeping = mode == PollMode.SLEEP;
         stallDetector.setWarmingUp(mode == PollMode.WARM_UP);
+        echoHandler.setWarmingUp(mode == PollMode.WARM_UP);
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.fizeau.validation;
 
 import static io.fizeau.validation.KnownAnswerRun.metric;
+import static io.fizeau.validation.KnownAnswerRun.percentileNs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.diagnosis.Bottleneck;
+import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.suite.Metrics;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A handler that sleeps, against the M/D/1 queue of each thread: a mean latency of S + rho S / (2 (1 - rho)). */
 class BlockingHandlerIT extends KnownAnswers {
@@ -37,9 +40,33 @@ class BlockingHandlerIT extends KnownAnswers {
                     Expectation.withinPercent((serviceNs + load * serviceNs / (2 * (1 - load))) / 1e6, 8, "ms")
                             .withSensitivity(StallSensitivity.PROPORTIONAL)
                             .evaluate("mean latency", metric(fork, "response") / 1e6, "load " + load),
+                    Expectation.withinPercent(100 * load, 10, "%")
+                            .evaluate(
+                                    "blocked time",
+                                    100
+                                            * metric(
+                                                    fork,
+                                                    Counter.HANDLER_BLOCKED
+                                                            .metric()
+                                                            .id()),
+                                    ""),
                     // An event loop spins while it has no message, which is the rest of its time.
                     Expectation.between(0, threads == 1 ? 1.1 * (1 - load) * 1e3 / rate : SLEEP_NS / 1e7, 0, "ms")
                             .evaluate("server CPU per message", metric(fork, Metrics.SERVER_CPU.id()) / 1e6, ""));
+        });
+    }
+
+    /** As in plain grpc-java, every call has a thread, so none queues: M/D/infinity. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 16})
+    void shouldNotQueueTheUnaryCallsOfGrpc(final int connections) throws Exception {
+        verify(() -> {
+            final KnownAnswerRun run = runOnce(
+                    openLoop("grpc?rpc=unary", 1_000),
+                    times(Duration.ofSeconds(8), Duration.ofSeconds(4)) + SLEEP + connections);
+            return List.of(Expectation.between(5, 7, 0, "ms")
+                    .withSensitivity(StallSensitivity.PROPORTIONAL)
+                    .evaluate("p50", percentileNs(run.onlyFork(), "response", 50) / 1e6, ""));
         });
     }
 }

@@ -26,6 +26,7 @@ import io.fizeau.core.transport.Transport;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -102,6 +103,18 @@ public final class ConfiguredTransport {
                 transport,
                 settings.with(StandardOptions.ORDERED, "true"),
                 layers));
+    }
+
+    /** Returns the spec with the options that {@link Transport#forBlockingHandler} changes. */
+    public TransportSpec specForBlockingHandler() {
+        final Map<String, String> values =
+                transport.forBlockingHandler(settings).formattedValues();
+        TransportSpec changed = spec;
+        for (final Map.Entry<String, String> option : settings.formattedValues().entrySet()) {
+            final String value = values.getOrDefault(option.getKey(), option.getValue());
+            changed = value.equals(option.getValue()) ? changed : changed.with(option.getKey(), value);
+        }
+        return changed;
     }
 
     /** Returns the guarantees of the whole stack. */

@@ -137,6 +137,16 @@ public interface Transport {
     }
 
     /**
+     * Returns these settings as the library's users choose them for a handler that blocks. It must keep the explicit options. The default
+     * changes nothing, so the handler blocks the thread that delivers the messages.
+     *
+     * @param settings values for {@link #options()} and the common options.
+     */
+    default Settings forBlockingHandler(final Settings settings) {
+        return settings;
+    }
+
+    /**
      * Returns the most bytes that a connection can have in flight, so that a result can tell when this window limits the rate.
      * Derive a fixed window from the {@link PathCapacity}. The default is 0, for a window that is unknown or that the
      * kernel manages.

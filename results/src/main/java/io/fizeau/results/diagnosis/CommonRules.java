@@ -46,6 +46,9 @@ final class CommonRules {
     /** The share of a thread's CPU time from which the kernel is its main cost. */
     static final double MOSTLY_KERNEL = 0.5;
 
+    /** The utilisation from which most random arrivals find a thread occupied. */
+    private static final double QUEUEING_UTILIZATION = 0.5;
+
     /** A thread that shares its CPU with another busy one waits for half of the time. */
     private static final double LONG_RUN_QUEUE = 0.3;
 
@@ -89,17 +92,23 @@ final class CommonRules {
     static Optional<Diagnosis> blockedHandler(final Evidence row) {
         final double waitNs = row.get(Counter.HANDLER_WAIT);
         final double dominantNs = DOMINANT_LATENCY_FRACTION * row.get(MEDIAN_LATENCY);
-        final double queued = row.load() == Load.CLOSED_LOOP ? 0 : row.get(Counter.HANDLER_QUEUED);
-        final boolean applies = row.load() == Load.SATURATING
-                ? queued >= SATURATED
-                : waitNs >= dominantNs || (queued >= 0.5 && row.sum(Counter.RTT, SCHEDULE_LAG) < dominantNs);
+        final double blocked = row.get(Counter.HANDLER_BLOCKED);
+        final boolean isMainLoad = blocked >= Math.max(row.sum(CLIENT_BUSY), row.sum(SERVER_BUSY));
+        final double utilization = blocked + row.sum(SERVER_BUSY);
+        final boolean hasQueue =
+                utilization >= QUEUEING_UTILIZATION || utilization >= SATURATED * row.inFlightFraction();
+        final boolean applies = switch (row.load()) {
+            case SATURATING -> isMainLoad && utilization >= SATURATED;
+            case SUSTAINED ->
+                waitNs >= dominantNs || (isMainLoad && hasQueue && row.sum(Counter.RTT, SCHEDULE_LAG) < dominantNs);
+            case CLOSED_LOOP -> waitNs >= dominantNs;
+        };
         return Diagnosis.when(
                 applies,
                 Bottleneck.BLOCKED_RECEIVER,
                 "its handler blocks for " + row.text(Counter.HANDLER_WAIT) + " per message"
-                        + (queued > 0
-                                ? ", and " + row.text(Counter.HANDLER_QUEUED)
-                                        + " of the messages queue behind another on their thread"
+                        + (blocked > 0
+                                ? ", which is " + row.text(Counter.HANDLER_BLOCKED) + " of its thread's time"
                                 : ""));
     }
 

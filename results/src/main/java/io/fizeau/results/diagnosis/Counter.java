@@ -42,8 +42,8 @@ public enum Counter {
     SERVER_BUSY(Metrics.fraction("server:busy")),
     /** The mean time for which the server's handler blocked for a message; absent unless the service time blocks. */
     HANDLER_WAIT(Metrics.HANDLER_WAIT),
-    /** The fraction of the messages that were already waiting when their handler's thread ended its last wait. */
-    HANDLER_QUEUED(Metrics.fraction("server:handlerQueued")),
+    /** The mean time for which a thread is blocked in the handler; absent if each request has a thread, so that none waits for one. */
+    HANDLER_BLOCKED(Metrics.fraction("server:handlerBlocked")),
     /** The time in which the sending thread was runnable without a CPU, unless it had yielded to its library's threads. */
     CLIENT_RUN_QUEUE(Metrics.fraction("client:runQueue")),
     /** The same for the handler's thread. */

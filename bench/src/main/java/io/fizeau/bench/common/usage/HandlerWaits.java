@@ -2,25 +2,24 @@ package io.fizeau.bench.common.usage;
 
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.collections.MutableLong;
 
-/** Blocks the handlers of this process's server for a service time, and counts their waits. Thread-safe. */
+/** Blocks the handlers of this process's server for a service time, and times their waits. Thread-safe. */
 public final class HandlerWaits {
-    /** A handler that blocks again sooner than this, and than a third of its last wait, had its next message waiting. */
-    private static final long MAX_QUEUED_GAP_NS = 200_000;
-
     private static final LongAdder BLOCKED_NS = new LongAdder();
     private static final LongAdder COUNT = new LongAdder();
-    private static final LongAdder QUEUED_COUNT = new LongAdder();
+    private static final LongAdder THREAD_NS = new LongAdder();
 
-    /** The time until which the thread's next wait counts as queued. */
-    private static final ThreadLocal<long[]> QUEUED_UNTIL_NS =
-            ThreadLocal.withInitial(() -> new long[] {System.nanoTime() - 1});
+    /** The end of the thread's last wait. */
+    private static final ThreadLocal<MutableLong> LAST_END_NS =
+            ThreadLocal.withInitial(() -> new MutableLong(HandlerWaits.intervalStartNs));
+
+    private static volatile long intervalStartNs = System.nanoTime(); // written by the thread that reads the counters
 
     private HandlerWaits() {}
 
     /** Parks the calling thread for at least a time, unless it is interrupted. The system's timer adds some tens of microseconds. */
     public static void block(final long timeNs) {
-        final long[] queuedUntilNs = QUEUED_UNTIL_NS.get();
         final long startNs = System.nanoTime();
         long blockedNs = 0;
         while (blockedNs < timeNs && !Thread.currentThread().isInterrupted()) {
@@ -29,8 +28,16 @@ public final class HandlerWaits {
         }
         BLOCKED_NS.add(blockedNs);
         COUNT.increment();
-        QUEUED_COUNT.add(startNs - queuedUntilNs[0] < 0 ? 1 : 0);
-        queuedUntilNs[0] = startNs + blockedNs + Math.min(MAX_QUEUED_GAP_NS, blockedNs / 3);
+    }
+
+    /** Like {@link #block}, on a thread that later messages must wait for. Its time since its last wait counts too. */
+    public static void blockDelivery(final long timeNs) {
+        final MutableLong lastEndNs = LAST_END_NS.get();
+        final long startNs = System.nanoTime();
+        block(timeNs);
+        final long endNs = System.nanoTime();
+        THREAD_NS.add(endNs - startNs + Math.max(0, Math.min(startNs - lastEndNs.get(), startNs - intervalStartNs)));
+        lastEndNs.set(endNs);
     }
 
     static long blockedNs() {
@@ -41,7 +48,9 @@ public final class HandlerWaits {
         return COUNT.sum();
     }
 
-    static long queuedCount() {
-        return QUEUED_COUNT.sum();
+    /** Returns the elapsed time summed over the threads of {@link #blockDelivery}, and excludes all earlier time from the next reading. */
+    static long nextThreadNs() {
+        intervalStartNs = System.nanoTime();
+        return THREAD_NS.sum();
     }
 }

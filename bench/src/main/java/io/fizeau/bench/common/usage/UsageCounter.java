@@ -32,6 +32,6 @@ public enum UsageCounter {
     HANDLER_BLOCKED_NS,
     /** The number of those waits. */
     HANDLER_WAITS,
-    /** Those that directly followed another on their thread. */
-    QUEUED_HANDLER_WAITS
+    /** The elapsed time, summed over the threads that block in the handler while later messages depend on them. */
+    HANDLER_THREAD_NS
 }

@@ -70,7 +70,7 @@ public final class UsageMeter implements AutoCloseable {
         totals[index(UsageCounter.WORK_NS)] += workTimer == null ? 0 : sign * workTimer.workNs();
         totals[index(UsageCounter.HANDLER_BLOCKED_NS)] += sign * HandlerWaits.blockedNs();
         totals[index(UsageCounter.HANDLER_WAITS)] += sign * HandlerWaits.count();
-        totals[index(UsageCounter.QUEUED_HANDLER_WAITS)] += sign * HandlerWaits.queuedCount();
+        totals[index(UsageCounter.HANDLER_THREAD_NS)] += sign * HandlerWaits.nextThreadNs();
         if (idleTimer != null && messageThread != null) {
             threadCpuNs = Math.max(threadCpuNs, threadBean.getThreadCpuTime(messageThread.getId()));
             totals[index(UsageCounter.THREAD_CPU_NS)] += sign * threadCpuNs;

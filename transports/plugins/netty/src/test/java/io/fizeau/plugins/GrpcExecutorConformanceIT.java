@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Tag;
 final class GrpcExecutorConformanceIT extends TransportConformance {
     @Override
     protected String spec() {
-        return "grpc?threading=internal&executor=application";
+        return "grpc?executor=application";
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.plugins.grpc;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
@@ -30,8 +31,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
@@ -65,14 +67,16 @@ final class GrpcNode extends LoopNode {
         this.grpc = grpc;
         this.serverTls = tls.map(contexts -> sslContext(contexts, true));
         this.clientTls = tls.map(contexts -> sslContext(contexts, false));
-        // gRPC still submits the callbacks of its cancelled calls after the node has closed.
+        // The cached pool of gRPC's default executor, with threads that the harness can pin. gRPC still submits the
+        // callbacks of its
+        // cancelled calls after the node has closed.
         this.applicationExecutor = grpc.hasApplicationExecutor()
                 ? Optional.of(new ThreadPoolExecutor(
-                        1,
-                        1,
                         0,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
+                        Integer.MAX_VALUE,
+                        1,
+                        TimeUnit.MINUTES,
+                        new SynchronousQueue<>(),
                         context.threads(ThreadRole.worker("application")),
                         new ThreadPoolExecutor.DiscardPolicy()))
                 : Optional.empty();
@@ -100,6 +104,16 @@ final class GrpcNode extends LoopNode {
         return grpc.ordersCalls();
     }
 
+    /** Returns whether the server's unary calls of one connection run on several threads at once. */
+    boolean overlapsCalls() {
+        return applicationExecutor.isPresent() && !grpc.ordersCalls();
+    }
+
+    /** Returns an executor that runs its tasks one at a time and in order: in the pool, or without one on the calling thread. */
+    Executor newSequentialExecutor() {
+        return applicationExecutor.map(MoreExecutors::newSequentialExecutor).orElse(MoreExecutors.directExecutor());
+    }
+
     @Override
     protected Listener bind(final InetSocketAddress address, final ConnectionHandler handler) throws IOException {
         final ChannelListener listener = new ChannelListener(this);
@@ -123,6 +137,9 @@ final class GrpcNode extends LoopNode {
         } else {
             final UnaryAcceptor acceptor = new UnaryAcceptor(this, listener, handler);
             builder.addTransportFilter(acceptor);
+            if (applicationExecutor.isPresent() && grpc.ordersCalls()) {
+                builder.directExecutor().callExecutor(acceptor);
+            }
             service.addMethod(EchoService.UNARY, (call, headers) -> acceptor.startCall(call));
         }
         final Server server = builder.addService(service.build()).build();
@@ -137,7 +154,7 @@ final class GrpcNode extends LoopNode {
     @Override
     protected Connection startConnect(final HostPort address, final ConnectionHandler handler) {
         final NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address.resolve())
-                .directExecutor()
+                .executor(newSequentialExecutor())
                 .offloadExecutor(Runnable::run)
                 .disableRetry()
                 .idleTimeout(NO_IDLE_TIMEOUT_DAYS, TimeUnit.DAYS)
@@ -145,7 +162,6 @@ final class GrpcNode extends LoopNode {
                 .channelFactory(settings().io()::newClientChannel)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, settings().connectTimeoutMs())
                 .maxInboundMessageSize(settings().maxMessageBytes());
-        applicationExecutor.ifPresent(builder::executor);
         if (!grpc.tunesWindow()) {
             builder.flowControlWindow(grpc.windowBytes());
         }

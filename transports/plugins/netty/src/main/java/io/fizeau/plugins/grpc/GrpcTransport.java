@@ -5,18 +5,21 @@ import io.fizeau.core.settings.Option;
 import io.fizeau.core.settings.Relief;
 import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
+import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
+import io.fizeau.core.transport.ThreadingSupport;
 import io.fizeau.plugins.loop.OptionalTlsTransport;
 import io.fizeau.transports.tls.engine.TlsContexts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
- * gRPC over grpc-java's Netty transport. By default, client and server use the direct executor, so all callbacks run on the
- * event loop. Messages are opaque bytes, so the results exclude serialisation. Stateless.
+ * gRPC over grpc-java's Netty transport. Client and server use the direct executor, so all callbacks run on the event loop,
+ * unless the handler blocks, which gRPC forbids on that executor. Messages are opaque bytes, so the results exclude serialisation. Stateless.
  */
 public final class GrpcTransport extends OptionalTlsTransport {
     private static final Option<RpcType> RPC = Option.choice(
@@ -34,13 +37,15 @@ public final class GrpcTransport extends OptionalTlsTransport {
                     1 << 10,
                     1 << 28,
                     "HTTP/2 flow control window; unless set explicitly, gRPC enlarges it up to 8m")
-            .relieving(Relief.WINDOW);
+            .relieving(Relief.WINDOW)
+            .differingWhenUnset();
     private static final Option<CallbackExecutor> EXECUTOR = Option.choice(
                     "executor",
                     CallbackExecutor.class,
                     CallbackExecutor.DIRECT,
-                    "where callbacks run: on the event loop, or on an application thread, which needs threading=internal and rpc=stream")
-            .relieving(Relief.WAKE_UPS, CallbackExecutor.DIRECT);
+                    "where callbacks run: on the event loop, or in gRPC's default thread pool, which a handler that blocks selects")
+            .relieving(Relief.WAKE_UPS, CallbackExecutor.DIRECT)
+            .differingWhenUnset();
 
     /** Creates the transport. Called by the service loader. */
     public GrpcTransport() {}
@@ -64,9 +69,9 @@ public final class GrpcTransport extends OptionalTlsTransport {
 
     @Override
     public Guarantees guarantees(final Settings settings) {
-        if (settings.get(EXECUTOR) == CallbackExecutor.APPLICATION
-                && (!isInternal(settings) || settings.get(RPC) != RpcType.STREAM)) {
-            throw TransportException.badRequest("grpc: executor=application needs threading=internal and rpc=stream");
+        if (hasPool(settings) && needsCallerLoop(settings)) {
+            throw TransportException.badRequest(
+                    "grpc: executor=application cannot be combined with threading=caller, wait=spin or idle, because its event loop blocks");
         }
         if (settings.get(TlsContexts.RESUME)) {
             throw TransportException.badRequest("grpc does not support resume=true: use netty or http2");
@@ -76,6 +81,27 @@ public final class GrpcTransport extends OptionalTlsTransport {
             return guarantees.with(Guarantee.DUPLEX);
         }
         return settings.get(StandardOptions.ORDERED) ? guarantees : guarantees.without(Guarantee.ORDERED);
+    }
+
+    @Override
+    public ThreadingSupport threadingSupport(final Settings settings) {
+        return hasPool(settings)
+                ? new ThreadingSupport(Set.of(ThreadingMode.INTERNAL), Set.of(ThreadingMode.INTERNAL))
+                : super.threadingSupport(settings);
+    }
+
+    @Override
+    public Settings forBlockingHandler(final Settings settings) {
+        return needsCallerLoop(settings) ? settings : settings.withDefault(EXECUTOR, CallbackExecutor.APPLICATION);
+    }
+
+    @Override
+    protected boolean isInternal(final Settings settings) {
+        return hasPool(settings) || super.isInternal(settings);
+    }
+
+    private static boolean hasPool(final Settings settings) {
+        return settings.get(EXECUTOR) == CallbackExecutor.APPLICATION;
     }
 
     @Override
@@ -92,7 +118,7 @@ public final class GrpcTransport extends OptionalTlsTransport {
                         settings.get(StandardOptions.ORDERED),
                         settings.get(WINDOW),
                         !settings.isExplicit(WINDOW),
-                        settings.get(EXECUTOR) == CallbackExecutor.APPLICATION),
+                        hasPool(settings)),
                 tls(settings),
                 context);
     }

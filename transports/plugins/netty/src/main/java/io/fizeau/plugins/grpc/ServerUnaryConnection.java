@@ -1,7 +1,9 @@
 package io.fizeau.plugins.grpc;
 
+import com.google.common.util.concurrent.MoreExecutors;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.transport.CloseReason;
+import io.fizeau.core.transport.ConcurrentHandler;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.SendStatus;
 import io.fizeau.plugins.loop.RespondingConnection;
@@ -12,6 +14,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -20,19 +24,28 @@ import org.jspecify.annotations.Nullable;
 final class ServerUnaryConnection extends RespondingConnection {
     private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
+    /** Runs the dispatches one at a time. If calls overlap, it adds no hand-off: a call's thread dispatches, unless another does already. */
+    final Executor executor;
+
     private final Channel channel;
     private final boolean isOrdered;
-    // Event loop only. A call joins the first queue when its request is complete, or in the ordered mode when it
-    // starts.
+    private final @Nullable ConcurrentHandler concurrentHandler; // null unless calls overlap
+    /** Confined to the executor. A call joins when its request is complete, or in the ordered mode when it starts. */
     private final Queue<UnaryCall> waitingCalls = new ArrayDeque<>();
-    private final Queue<UnaryCall> dispatchedCalls = new ArrayDeque<>();
-    private boolean isPaused;
+
+    private final Queue<UnaryCall> dispatchedCalls = new ConcurrentLinkedQueue<>(); // the event loop delivers a backlog
+    private volatile boolean isPaused; // written by the thread that dispatches or delivers
 
     ServerUnaryConnection(
             final GrpcNode node, final Channel channel, final Address remoteAddress, final ConnectionHandler handler) {
         super(node, remoteAddress, handler);
         this.channel = channel;
         this.isOrdered = node.ordersCalls();
+        this.executor = node.overlapsCalls()
+                ? MoreExecutors.newSequentialExecutor(MoreExecutors.directExecutor())
+                : node.newSequentialExecutor();
+        this.concurrentHandler =
+                node.overlapsCalls() && handler instanceof ConcurrentHandler concurrent ? concurrent : null;
     }
 
     ServerCall.Listener<DirectBuffer> startCall(final ServerCall<DirectBuffer, DirectBuffer> call) {
@@ -86,7 +99,7 @@ final class ServerUnaryConnection extends RespondingConnection {
     @Override
     protected void resumeReading() {
         isPaused = false;
-        dispatchRequests();
+        executor.execute(this::dispatchRequests);
     }
 
     private void dispatchRequests() {
@@ -116,6 +129,17 @@ final class ServerUnaryConnection extends RespondingConnection {
         /** Releases the request, at the same point at which gRPC's stubs invoke a unary method. */
         @Override
         public void onHalfClose() {
+            if (concurrentHandler != null && receivedMessage != null) {
+                concurrentHandler.process(ServerUnaryConnection.this, receivedMessage, 0, receivedMessage.capacity());
+            }
+            if (isOrdered) {
+                release(); // the call already runs on the executor
+            } else {
+                executor.execute(this::release);
+            }
+        }
+
+        private void release() {
             request = receivedMessage;
             if (request == null) {
                 dispatchClose(CloseReason.PROTOCOL_ERROR);

@@ -6,7 +6,9 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.plugins.loop.ChannelListener;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
+import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerTransportFilter;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -16,10 +18,11 @@ import java.net.SocketAddress;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.agrona.DirectBuffer;
 
-/** Maps each HTTP/2 connection of a gRPC server to a {@link ServerUnaryConnection}. Confined to the event loop. */
-final class UnaryAcceptor extends ServerTransportFilter {
+/** Maps each HTTP/2 connection of a gRPC server to a {@link ServerUnaryConnection}. Thread-safe. */
+final class UnaryAcceptor extends ServerTransportFilter implements ServerCallExecutorSupplier {
     private static final Attributes.Key<ServerUnaryConnection> CONNECTION = Attributes.Key.create("connection");
 
     private final GrpcNode node;
@@ -60,8 +63,18 @@ final class UnaryAcceptor extends ServerTransportFilter {
         return attributes.toBuilder().set(CONNECTION, connection).build();
     }
 
+    /** Returns the executor of the call's connection, because a pool would start its calls in any order. */
+    @Override
+    public <Q, R> Executor getExecutor(final ServerCall<Q, R> call, final Metadata headers) {
+        return connectionOf(call).executor;
+    }
+
     /** Returns the listener of a new call. */
     ServerCall.Listener<DirectBuffer> startCall(final ServerCall<DirectBuffer, DirectBuffer> call) {
-        return Objects.requireNonNull(call.getAttributes().get(CONNECTION)).startCall(call);
+        return connectionOf(call).startCall(call);
+    }
+
+    private static ServerUnaryConnection connectionOf(final ServerCall<?, ?> call) {
+        return Objects.requireNonNull(call.getAttributes().get(CONNECTION));
     }
 }

@@ -83,7 +83,7 @@ public abstract class LoopTransport implements Transport {
                 Guarantee.ALLOCATES,
                 Guarantee.UNCOMPRESSED);
         if (isInternal(settings)) {
-            if (settings.isExplicit(WAIT) && settings.get(WAIT) == LoopWaitStrategy.SPIN) {
+            if (spinsExplicitly(settings)) {
                 throw TransportException.badRequest(
                         name() + ": wait=spin cannot be combined with threading=internal, whose event loop blocks");
             }
@@ -96,7 +96,7 @@ public abstract class LoopTransport implements Transport {
 
     @Override
     public ThreadingSupport threadingSupport(final Settings settings) {
-        return settings.isExplicit(WAIT) && settings.get(WAIT) == LoopWaitStrategy.SPIN
+        return spinsExplicitly(settings)
                 ? new ThreadingSupport(Set.of(ThreadingMode.CALLER), Set.of(ThreadingMode.CALLER))
                 : ThreadingSupport.BOTH;
     }
@@ -159,8 +159,19 @@ public abstract class LoopTransport implements Transport {
                 (int) settings.get(StandardOptions.CONNECT_TIMEOUT).toMillis());
     }
 
+    /** Returns whether an explicit option rules out that Netty's own thread runs the event loop. */
+    protected static boolean needsCallerLoop(final Settings settings) {
+        return spinsExplicitly(settings)
+                || settings.isExplicit(CommonOptions.IDLE)
+                || settings.get(CommonOptions.THREADING) == ThreadingChoice.CALLER;
+    }
+
+    private static boolean spinsExplicitly(final Settings settings) {
+        return settings.isExplicit(WAIT) && settings.get(WAIT) == LoopWaitStrategy.SPIN;
+    }
+
     /** Returns whether Netty's own thread runs the event loop. */
-    protected static boolean isInternal(final Settings settings) {
+    protected boolean isInternal(final Settings settings) {
         return settings.get(CommonOptions.THREADING) == ThreadingChoice.INTERNAL;
     }
 }

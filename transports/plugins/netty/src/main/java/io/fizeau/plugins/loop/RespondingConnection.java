@@ -7,6 +7,7 @@ import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The server side of a transport without {@link io.fizeau.core.transport.Guarantee#DUPLEX}. Each dispatched message is a
@@ -14,8 +15,9 @@ import org.agrona.DirectBuffer;
  * in that response. Any other send is back-pressured.
  */
 public abstract class RespondingConnection extends LoopConnection {
-    // Event loop only. A request that the handler retries may already have its response.
-    private boolean isHandling;
+    // Written by the delivering thread. Any other thread only finds that it is not that thread.
+    private @Nullable Thread handlingThread;
+    // A request that the handler retries may already have its response.
     private boolean hasResponded;
 
     /** Creates a connection; register it with {@link LoopNode#add}. */
@@ -36,7 +38,7 @@ public abstract class RespondingConnection extends LoopConnection {
 
     @Override
     protected final SendStatus writability() {
-        return driver.eventLoop().inEventLoop() && isHandling && !hasResponded
+        return handlingThread == Thread.currentThread() && !hasResponded
                 ? SendStatus.ACCEPTED
                 : SendStatus.BACK_PRESSURED;
     }
@@ -57,9 +59,9 @@ public abstract class RespondingConnection extends LoopConnection {
         if (!canRespond()) {
             return Delivery.RETRY;
         }
-        isHandling = true;
+        handlingThread = Thread.currentThread();
         final Delivery delivery = handler.onMessage(this, buffer, offset, length);
-        isHandling = false;
+        handlingThread = null;
         if (delivery == Delivery.CONSUMED) {
             if (!hasResponded) {
                 respondWithoutMessage();

@@ -91,11 +91,24 @@ class LoopTransportTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"netty?lowWaterMark=1m&highWaterMark=8k, lowWaterMark", "grpc?executor=application, threading=internal"
+    @CsvSource({"netty?lowWaterMark=1m&highWaterMark=8k, lowWaterMark", "grpc?executor=application&wait=spin, wait=spin"
     })
     void shouldRejectConflictingOptionsWithoutOpeningANode(String spec, String reason) {
         assertThatThrownBy(() -> Transports.installed().resolve(spec).guarantees())
                 .hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "grpc, grpc?executor=application",
+        "grpc?rpc=unary&wait=select, grpc?rpc=unary&wait=select&executor=application",
+        "grpc?executor=direct, grpc?executor=direct",
+        "grpc?wait=spin, grpc?wait=spin",
+        "netty, netty"
+    })
+    void shouldKeepABlockingHandlerOffTheDirectExecutorUnlessTheSpecNeedsIt(String spec, String expected) {
+        assertThat(Transports.installed().resolve(spec).specForBlockingHandler().text())
+                .isEqualTo(expected);
     }
 
     @Test

@@ -1,0 +1,12 @@
+package io.fizeau.plugins;
+
+import io.fizeau.core.tck.TransportConformance;
+import org.junit.jupiter.api.Tag;
+
+@Tag("release")
+final class GrpcOrderedExecutorConformanceIT extends TransportConformance {
+    @Override
+    protected String spec() {
+        return "grpc?rpc=unary&ordered=true&executor=application";
+    }
+}
