@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 import shutil
 import subprocess
 from collections.abc import Iterable
@@ -10,6 +11,8 @@ from pathlib import Path
 
 from ._text import unknown
 
+# The format of the tables that this package reads. The launcher must write the same.
+TABLE_FORMAT = "fizeau.store/14"
 # The exit status for input that cannot be read or run.
 BAD_INPUT = 2
 # The exit statuses with a result: success, a regression or a failed fork, and an undecided gate.
@@ -17,7 +20,7 @@ HAS_RESULT = (0, 1, 3)
 
 
 class FizeauError(RuntimeError):
-    """The launcher is missing, or has rejected its input. The message is that of the launcher."""
+    """The launcher is missing, belongs to another release, or has rejected its input."""
 
 
 def home() -> Path:
@@ -52,8 +55,26 @@ def reference(name: str) -> Path:
     return runs[name]
 
 
+def _require_same_format(directory: Path) -> None:
+    """Asks before every command, because the launcher can be updated while a notebook is open."""
+    answer = subprocess.run(
+        [str(directory / "fizeau"), "table-format"],
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        encoding="utf-8",
+        errors="replace",
+    )
+    written = answer.stdout.strip() if answer.returncode == 0 else "an earlier format"
+    if written != TABLE_FORMAT:
+        raise FizeauError(
+            f"this package reads {TABLE_FORMAT}, but {directory / 'fizeau'} writes {written}: "
+            f"run pip install {shlex.quote(str(directory / 'notebooks'))}, and restart Python"
+        )
+
+
 def start(arguments: Iterable[object], **streams: object) -> subprocess.Popen:
     """Starts the launcher. The commands that it prints name it without a directory."""
+    _require_same_format(home())
     return subprocess.Popen(
         [str(home() / "fizeau"), *map(str, arguments)],
         stdin=subprocess.DEVNULL,

@@ -44,7 +44,12 @@ _DETAILS = ["interval", "min", "max", "forks", "jmh_score", "jmh_error", "better
 # A name such as 1 or true must stay text, and a column without any value must keep its type.
 _TEXT_COLUMNS = """run side label jdk commit location name title scenario suite benchmark benchmark_full mode jvm_args
     parameter text unit metric metric_label lead_metric result baseline baseline_run value_text outcome interval reasons
-    description latency kind variant transport impair limited_by wait_strategy choice reference condition""".split()
+    description latency kind variant transport impair limited_by wait_strategy choice reference condition against version
+    java plugins collector client_jvm server_jvm incomplete_reason preset topology host_name cpu kernel command hosts
+    params warnings workload transport_name transport_options top_layer congestion link_without_loss evidence colour
+    server_jvm_args severity details better verdict state reason""".split()
+# The columns whose type depends on their table.
+_TYPES = {"effects": {"value": str}, "variants": {"baseline": bool}}
 
 
 def load(*runs: Run | Iterable[Run], **sides: Run | Iterable[Run]) -> Results:
@@ -107,7 +112,7 @@ class _Export:
     """A temporary CSV export, whose tables are read on demand."""
 
     def __init__(self, arguments: list[str]) -> None:
-        self.directory = Path(tempfile.mkdtemp(prefix="fizeau-export-"))
+        self.directory = Path(tempfile.mkdtemp(prefix="fizeau-tables-"))
         weakref.finalize(self, shutil.rmtree, self.directory, ignore_errors=True)
         self._tables = {}
         process = _launcher.call("export", "--format", "csv", "--out", self.directory, "--", *arguments)
@@ -131,8 +136,7 @@ class _Export:
 
     def table(self, name: str) -> pd.DataFrame:
         if name not in self._tables:
-            types = {"value": str} if name == "effects" else {}
-            self._tables[name] = _read_csv(self.directory / f"{name}.csv", **types)
+            self._tables[name] = _read_csv(self.directory / f"{name}.csv", **_TYPES.get(name, {}))
         return self._tables[name]
 
     def _parameters(self) -> pd.DataFrame:

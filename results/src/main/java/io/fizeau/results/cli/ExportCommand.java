@@ -9,8 +9,10 @@ import io.fizeau.results.store.CsvExport;
 import io.fizeau.results.store.ExportProgress;
 import io.fizeau.results.store.ExportReport;
 import io.fizeau.results.store.ParquetStore;
+import io.fizeau.results.store.WriteFailure;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -32,7 +34,7 @@ import picocli.CommandLine.Spec;
             "--format zip packs one run (default: the latest) for archiving or sharing. Every command can read a packed run. It"
                     + " excludes the console log, the reports and the merged jmh.json."
         },
-        footer = {"", "Exit status: 0 on success, 2 if a run cannot be read or if the ZIP file already exists."},
+        footer = {"", "Exit status: 0 on success, 2 if a run cannot be read or if the ZIP file already exists, 4 if the disk is full."},
         mixinStandardHelpOptions = true)
 public final class ExportCommand implements Callable<Integer> {
     @Mixin
@@ -85,6 +87,9 @@ public final class ExportCommand implements Callable<Integer> {
                     spec.commandLine().getOut(),
                     String.format(Locale.ROOT, "packed    %s (%.1f MB)", file, Files.size(file) / 1e6));
         } catch (final IOException e) {
+            if (WriteFailure.of(file, e) instanceof UncheckedIOException ioError) {
+                throw ioError;
+            }
             throw new ResultsException(
                     file + ": cannot be written (" + e.getClass().getSimpleName() + "); --out names another file");
         }

@@ -3,6 +3,7 @@ package io.fizeau.results.cli;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.store.QueryFormat;
 import io.fizeau.results.store.StoreQuery;
+import io.fizeau.results.store.TypedResultWriter;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -54,6 +55,10 @@ public final class QueryCommand implements Callable<Integer> {
     @Option(names = "--columns", hidden = true, defaultValue = "${sys:fizeau.columns:-120}")
     private int columns;
 
+    /** Selects the output that the Python package reads. */
+    @Option(names = "--typed", hidden = true)
+    private boolean isTyped;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -64,6 +69,10 @@ public final class QueryCommand implements Callable<Integer> {
         }
         if (timeoutSeconds < 0) {
             throw new ResultsException("--timeout " + timeoutSeconds + " is not allowed: it takes 0 or more seconds");
+        }
+        if (isTyped) {
+            StoreQuery.execute(store, sql, timeoutSeconds, new TypedResultWriter(spec.commandLine().getOut()));
+            return 0;
         }
         format.write(
                 result -> StoreQuery.execute(store, sql, timeoutSeconds, result),

@@ -3,6 +3,7 @@ package io.fizeau.results.file;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -67,12 +68,18 @@ public final class ScratchDirectory {
     }
 
     private static Path createMarker(final Path directory) throws IOException {
-        Files.createFile(directory.resolve(MARKER));
+        try {
+            Files.createFile(directory.resolve(MARKER));
+        } catch (final IOException e) {
+            // Without its marker, as on a full disk, nothing would ever delete it.
+            Files.deleteIfExists(directory);
+            throw e;
+        }
         return directory;
     }
 
     private static IOException notScratchDirectoryError(final Path path) {
-        return new IOException(path + " is not a scratch directory of Fizeau; move or delete it and try again");
+        return new FileSystemException(null, null, path + " is not a scratch directory of Fizeau; move or delete it and try again");
     }
 
     /** Retries because an exiting child process may still create files, or another process may delete the same tree. */

@@ -20,15 +20,6 @@ import java.util.Optional;
 final class JmhScores {
     private JmhScores() {}
 
-    /** Returns whether a secondary result is not Fizeau's. A suite declares its own, or gives them a prefix. */
-    static boolean isForeign(final Row row, final String label) {
-        return row.suite().isEmpty()
-                || (!label.contains(":")
-                        && row.suite().get().metrics().stream()
-                                .noneMatch(metric -> metric.id().equals(label)))
-                || lacksRawData(row, label);
-    }
-
     /** Returns whether a secondary result has only a score, as that of an external profiler does. */
     static boolean lacksRawData(final Row row, final String label) {
         return row.successfulForks().stream()

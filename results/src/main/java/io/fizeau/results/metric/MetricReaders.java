@@ -78,7 +78,7 @@ public final class MetricReaders {
             final int colon = label.lastIndexOf(':');
             return new Percentile(label.substring(0, colon), label.substring(colon + 1));
         }
-        if (JmhScores.isForeign(row, label)) {
+        if (!OwnResults.contains(row, label)) {
             return JmhScores.reader(label);
         }
         if (unit.equals("#")) {

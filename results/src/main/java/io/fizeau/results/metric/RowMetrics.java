@@ -167,10 +167,10 @@ public final class RowMetrics {
                 .or(() -> results(row)
                         .filter(result -> result.secondary(id).isPresent())
                         .findFirst()
-                        .map(result -> JmhScores.isForeign(row, id)
-                                ? JmhScores.declare(result, id)
-                                : Metric.descriptive(
-                                        id, result.secondary(id).orElseThrow().unit())));
+                        .map(result -> OwnResults.contains(row, id)
+                                ? Metric.descriptive(
+                                        id, result.secondary(id).orElseThrow().unit())
+                                : JmhScores.declare(result, id)));
     }
 
     private static Stream<JmhResult> results(final Row row) {

@@ -27,7 +27,8 @@ public final class StoreMigration {
             new Version(9, SINCE_5 + " metrics", StoreMigration::from9),
             new Version(10, SINCE_10, StoreMigration::from10),
             new Version(11, SINCE_10, StoreMigration::from11),
-            new Version(12, SINCE_10, tables -> {}));
+            new Version(12, SINCE_10, tables -> {}),
+            new Version(13, SINCE_10 + " effects", StoreMigration::from13));
 
     private static final Renames WAIT_STRATEGIES = new Renames("""
             ^spinning$ spin
@@ -193,5 +194,17 @@ public final class StoreMigration {
                     FROM %s LEFT JOIN (SELECT run, row, metric, %s AS mean, median(value) AS median FROM %s GROUP BY ALL) USING (run, row, metric)
                     WINDOW peers AS (PARTITION BY run, benchmark, metric))
                 """, tables.get("metrics"), GEOMETRIC_MEAN, tables.get("forks")));
+    }
+
+    /** The step from version 10 renamed Aeron's metrics, but not their labels. */
+    private static void from13(final StoreTables tables) {
+        tables.define(
+                "metrics",
+                "FROM " + tables.get("metrics")
+                        + " UNION ALL BY NAME SELECT NULL::VARCHAR AS label, NULL::DOUBLE AS jmh_score WHERE false");
+        tables.select(
+                "* REPLACE (if(metric LIKE '%naksAnswered%' AND label LIKE '%retransmi%', metric, label) AS label)",
+                "metrics");
+        ForkAggregations.unify(tables);
     }
 }

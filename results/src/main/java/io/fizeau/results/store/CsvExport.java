@@ -15,7 +15,6 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStreamWriter;
-import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -38,14 +37,16 @@ public final class CsvExport {
 
     /**
      * Writes one CSV file per {@link StoreTable}. Each file is replaced atomically; none
-     * changes if no run is readable.
+     * changes if no run is readable. It waits for any other export to the directory.
      *
      * @param arguments the runs, which are named as in a comparison.
      * @throws ResultsException if the directory is not writable.
      */
     public static ExportReport write(
             final List<RunArgument> arguments, final Path directory, final ExportProgress progress) {
-        try (CsvFiles files = new CsvFiles(directory)) {
+        final ExportLock lock = ExportLock.acquire(directory, progress);
+        try (lock;
+                CsvFiles files = new CsvFiles(directory)) {
             final ExportReport report = new Ingestion(new CsvTarget(files), progress).ingestAll(arguments);
             if (report.readCount() > 0) {
                 files.publish();
@@ -126,7 +127,7 @@ public final class CsvExport {
                 }
             } catch (final IOException e) {
                 close();
-                throw ResultsException.unwritable(directory, e);
+                throw WriteFailure.of(directory, e);
             }
         }
 
@@ -176,7 +177,7 @@ public final class CsvExport {
                     throw e;
                 }
             } catch (final IOException e) {
-                throw new UncheckedIOException(e);
+                throw WriteFailure.ioError(directory, e);
             }
         }
 
@@ -195,7 +196,7 @@ public final class CsvExport {
             try {
                 Objects.requireNonNull(writers.get(table)).write(Csv.line(fields));
             } catch (final IOException e) {
-                throw new UncheckedIOException(e);
+                throw WriteFailure.ioError(directory, e);
             }
         }
 
@@ -221,21 +222,22 @@ public final class CsvExport {
                     OutputFile.publish(stagedFile(table), directory.resolve(table.label() + ".csv"));
                 }
             } catch (final IOException e) {
-                throw new UncheckedIOException(e);
+                throw WriteFailure.ioError(directory, e);
             }
         }
 
         @Override
         public void close() {
             try {
-                for (final BufferedWriter writer : writers.values()) {
-                    writer.close();
+                // Closing a writer would flush it, which fails again on a full disk.
+                for (final FileChannel channel : channels) {
+                    channel.close();
                 }
                 if (ScratchDirectory.exists(stagingDirectory())) {
                     ScratchDirectory.delete(stagingDirectory());
                 }
             } catch (final IOException e) {
-                throw new UncheckedIOException(e);
+                throw WriteFailure.ioError(directory, e);
             }
         }
 

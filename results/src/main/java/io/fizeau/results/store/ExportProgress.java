@@ -1,5 +1,6 @@
 package io.fizeau.results.store;
 
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -23,6 +24,11 @@ public final class ExportProgress {
         this.output = output;
         this.nanoTime = nanoTime;
         nextReportNs = nanoTime.getAsLong() + INITIAL_DELAY_NS;
+    }
+
+    /** Reports that another export writes to the directory. */
+    void onWait(final Path directory) {
+        output.accept("waiting for another export to " + directory);
     }
 
     /** Reports progress if the interval has elapsed and runs remain. */

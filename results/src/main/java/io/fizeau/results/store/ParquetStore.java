@@ -9,11 +9,8 @@ import io.fizeau.results.run.RunNames;
 import io.fizeau.results.run.ShortNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -34,12 +31,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A Parquet store of runs, partitioned by month: {@code forks/month=2026-11/000007.parquet}. Updates are incremental.
  * The catalog is replaced last, so each batch becomes visible atomically and an interrupted export keeps its completed
- * batches. Not thread-safe; a file lock excludes other writers.
+ * batches. Not thread-safe; other exports wait for its {@link ExportLock}.
  */
 public final class ParquetStore implements RunTarget, AutoCloseable {
     /** The number of records that are buffered before a batch is written. */
@@ -53,7 +49,6 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     private static final Pattern MONTH = Pattern.compile("(\\d{4})-?(\\d{2})-?\\d{2}T.*");
 
     private final Path directory;
-    private final FileChannel lock;
     private final DuckDb duckDb;
     private final PartFiles files;
     private final TableAppenders tables;
@@ -67,17 +62,20 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     /** The buffered runs, by month. */
     private final Map<String, Map<String, StoredRun>> pendingRuns = new TreeMap<>();
 
+    /** The parts of the catalog on disk. The files of any other are incomplete or replaced. */
+    private Set<String> publishedParts;
+
     private int nextPartNumber;
 
     private ParquetStore(
-            final Path directory, final FileChannel lock, final DuckDb duckDb, final StoreCatalog catalog) {
+            final Path directory, final DuckDb duckDb, final StoreCatalog catalog) {
         this.directory = directory;
-        this.lock = lock;
         this.duckDb = duckDb;
         files = new PartFiles(directory, duckDb);
         tables = new TableAppenders(duckDb);
         nextPartNumber = catalog.next();
         catalog.parts().forEach(part -> parts.put(part.name(), part));
+        publishedParts = Set.copyOf(parts.keySet());
         catalog.runs().forEach(entry -> {
             runs.put(entry.run(), entry);
             runNamesByHash.put(entry.hash(), entry.run());
@@ -85,20 +83,23 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
     }
 
     /**
-     * Adds new and changed runs to a store.
+     * Adds new and changed runs to a store, after any other export to it has ended.
      *
      * @param arguments the runs, which are stored under their given names, or else under the shortest unique ends of their
      *     paths; other runs in the store are kept.
      * @param directory the store directory; created if necessary.
      * @param prune whether to remove runs whose run folder no longer exists.
-     * @throws ResultsException if the directory is not writable or another process has locked it.
+     * @throws ResultsException if the directory cannot be used.
+     * @throws UncheckedIOException if writing fails, as on a full disk. The store then has its completed batches, and no partial files.
      */
     public static ExportReport update(
             final List<RunArgument> arguments,
             final Path directory,
             final boolean prune,
             final ExportProgress progress) {
-        try (ParquetStore store = open(directory)) {
+        final ExportLock lock = ExportLock.acquire(directory, progress);
+        try (lock;
+                ParquetStore store = open(directory)) {
             final Set<String> deletedRuns = prune ? store.deletedRuns() : Set.of();
             // Prune first, so that a moved run is not treated as a duplicate of its old entry.
             store.commit(deletedRuns);
@@ -121,43 +122,28 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         return Files.exists(directory.resolve(StoreCatalog.FILE));
     }
 
-    static ParquetStore open(final Path directory) {
-        FileChannel lock = null;
+    private static ParquetStore open(final Path directory) {
         try {
-            Files.createDirectories(directory);
-            lock = FileChannel.open(directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (lock.tryLock() == null) {
-                throw new OverlappingFileLockException();
-            }
             final Optional<StoreCatalog> catalog = StoreCatalog.read(directory);
             if (catalog.isEmpty() && !PartFiles.listParquetFiles(directory).isEmpty()) {
                 throw new ResultsException(directory
                         + ": contains Parquet files but no store.json: choose another directory with"
                         + " --out, or remove this one and export again");
             }
-            ScratchDirectory.recreate(PartFiles.stagingDirectory(directory));
+            final DuckDb duckDb = DuckDb.open(PartFiles.stagingDirectory(directory).resolve("spill"));
             final ParquetStore store = new ParquetStore(
-                    directory,
-                    lock,
-                    DuckDb.open(PartFiles.stagingDirectory(directory).resolve("spill")),
-                    catalog.orElseGet(() -> new StoreCatalog(1, List.of(), List.of())));
+                    directory, duckDb, catalog.orElseGet(() -> new StoreCatalog(1, List.of(), List.of())));
             try {
-                store.files.deleteAllExcept(store.parts.keySet());
+                store.files.deleteAllExcept(store.publishedParts);
+                ScratchDirectory.recreate(PartFiles.stagingDirectory(directory));
                 catalog.filter(stored -> stored.migration().isPresent()).ifPresent(store::upgrade);
-            } catch (final RuntimeException e) {
+            } catch (final IOException | RuntimeException e) {
                 store.close();
                 throw e;
             }
             return store;
-        } catch (final OverlappingFileLockException e) {
-            close(lock);
-            throw new ResultsException(directory + ": is locked by another export; try again when it has finished");
-        } catch (final ResultsException | UncheckedIOException e) {
-            close(lock);
-            throw e;
         } catch (final IOException e) {
-            close(lock);
-            throw ResultsException.unwritable(directory, e);
+            throw WriteFailure.of(directory, e);
         }
     }
 
@@ -406,31 +392,20 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
         try {
             new StoreCatalog(nextPartNumber, parts.values(), runs.values()).write(directory);
         } catch (final IOException e) {
-            throw ResultsException.unwritable(directory, e);
+            throw WriteFailure.of(directory, e);
         }
-        files.deleteAllExcept(parts.keySet());
+        publishedParts = Set.copyOf(parts.keySet());
+        files.deleteAllExcept(publishedParts);
     }
 
+    /** Deletes whatever was written but not published. */
     @Override
     public void close() {
-        tables.close();
-        duckDb.close();
-        try {
-            ScratchDirectory.delete(PartFiles.stagingDirectory(directory));
-        } catch (final IOException e) {
-            throw ResultsException.unwritable(directory, e);
+        try (duckDb) {
+            tables.close();
         } finally {
-            close(lock);
-        }
-    }
-
-    private static void close(final @Nullable FileChannel lock) {
-        try {
-            if (lock != null) {
-                lock.close();
-            }
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
+            files.deleteStagedFiles();
+            files.deleteAllExcept(publishedParts);
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.fizeau.results.store;
 
 import io.fizeau.results.document.OutputFile;
+import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ResultsException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,14 +52,26 @@ final class PartFiles {
                 final Path file = part.file(directory, table.label());
                 Files.createDirectories(stagedFile.getParent());
                 Files.createDirectories(file.getParent());
-                recordCount += duckDb.execute("COPY (" + queryForTable.apply(table) + orderByClause(table) + ") TO "
-                        + DuckDb.sqlLiteral(stagedFile.toString()) + " (FORMAT parquet, COMPRESSION zstd)");
+                recordCount += copy(queryForTable.apply(table) + orderByClause(table), stagedFile);
                 OutputFile.publish(stagedFile, file);
             }
         } catch (final IOException e) {
-            throw ResultsException.unwritable(directory, e);
+            throw WriteFailure.of(directory, e);
         }
         return new StorePart(name, month, recordCount);
+    }
+
+    /** DuckDB has one type of error for reading and writing. It only writes to the staging directory, and names the file that failed. */
+    private long copy(final String query, final Path stagedFile) throws IOException {
+        try {
+            return duckDb.execute("COPY (" + query + ") TO " + DuckDb.sqlLiteral(stagedFile.toString())
+                    + " (FORMAT parquet, COMPRESSION zstd)");
+        } catch (final ResultsException e) {
+            if (String.valueOf(e.getMessage()).contains(STAGING_DIRECTORY + File.separator)) {
+                throw new IOException(e.getMessage(), e);
+            }
+            throw e;
+        }
     }
 
     /** Clusters records by the usual filter columns, so that a query for one metric can skip the others. */
@@ -93,7 +107,18 @@ final class PartFiles {
                 }
             }
         } catch (final IOException e) {
-            throw ResultsException.unwritable(directory, e);
+            throw WriteFailure.of(directory, e);
+        }
+    }
+
+    /** Deletes the staging directory, unless something else has its name. */
+    void deleteStagedFiles() {
+        try {
+            if (ScratchDirectory.exists(stagingDirectory(directory))) {
+                ScratchDirectory.delete(stagingDirectory(directory));
+            }
+        } catch (final IOException e) {
+            throw WriteFailure.of(directory, e);
         }
     }
 
@@ -104,7 +129,7 @@ final class PartFiles {
                 Files.deleteIfExists(file);
             }
         } catch (final IOException e) {
-            throw ResultsException.unwritable(directory, e);
+            throw WriteFailure.of(directory, e);
         }
     }
 

@@ -8,6 +8,9 @@ public interface QueryResultHandler {
     /** Receives the column names, before any row. */
     void onColumns(List<String> names);
 
+    /** Receives DuckDB's name for the type of each column, after the names and before any row. */
+    default void onTypes(final List<String> types) {}
+
     /**
      * Receives one row.
      *

@@ -110,10 +110,13 @@ public final class StoreQuery {
         try (ResultSet result = statement.executeQuery(sql)) {
             final ResultSetMetaData columns = result.getMetaData();
             final List<String> names = new ArrayList<>();
+            final List<String> types = new ArrayList<>();
             for (int i = 1; i <= columns.getColumnCount(); i++) {
                 names.add(columns.getColumnLabel(i));
+                types.add(columns.getColumnTypeName(i));
             }
             handler.onColumns(names);
+            handler.onTypes(types);
             while (result.next()) {
                 final List<@Nullable Object> values = new ArrayList<>(names.size());
                 for (int i = 1; i <= names.size(); i++) {

@@ -76,10 +76,10 @@ public enum StoreTable {
                     + " failed_per_s DOUBLE, state VARCHAR, reason VARCHAR");
 
     /**
-     * The format version of a store. Increment it whenever a column or a stored name, such as that of a metric, changes, and add a step
-     * to {@code StoreMigration}. A store would otherwise mix both formats.
+     * The format version of a store. Increment it whenever a column, a stored name or the aggregation of a metric changes, and add a step
+     * to {@code StoreMigration}. A store would otherwise mix both formats. The launcher and the Python package have the same version.
      */
-    public static final String SCHEMA = "fizeau.store/13";
+    public static final String SCHEMA = "fizeau.store/14";
 
     private final String definition;
 

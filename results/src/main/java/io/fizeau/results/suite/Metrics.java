@@ -75,6 +75,9 @@ public final class Metrics {
     /** The {@link #RETRANSMISSIONS} that the receiver did not need. */
     public static final Metric SPURIOUS_RETRANSMISSIONS = descriptive("retransmissions:spurious", "#");
 
+    /** The sends of a stream that the transport refused. */
+    public static final Metric BACK_PRESSURED = descriptive("backPressured", "#");
+
     /** Derived: the goodput that the model of the row's congestion control predicts. */
     public static final Metric MODEL_GOODPUT = descriptive("model:goodput", MBIT);
 
@@ -173,6 +176,10 @@ public final class Metrics {
                             SERVER_ALLOCATION,
                             JVM_ALLOCATION,
                             WIRE_BYTES,
+                            GOODPUT,
+                            RETRANSMISSIONS,
+                            ANSWERED_NAKS,
+                            BACK_PRESSURED,
                             total("lost"),
                             total("messages:lost")),
                     Stream.concat(
@@ -187,6 +194,11 @@ public final class Metrics {
     /** Returns the declaration of a secondary result that any suite may write, or empty if there is none. */
     public static Optional<Metric> common(final String id) {
         return COMMON.stream().filter(metric -> metric.id().equals(id)).findFirst();
+    }
+
+    /** Returns whether this class declares a secondary result that Fizeau writes, and no profiler of JMH. */
+    public static boolean isOwn(final String label) {
+        return common(label).filter(metric -> !metric.equals(JVM_ALLOCATION)).isPresent();
     }
 
     /**

@@ -99,6 +99,11 @@ public record SweepCurve(
                 && !partsDisagree();
     }
 
+    /** Returns whether the outcome of a step holds. That of a saturated step does, although its latencies are invalid. */
+    boolean isOutcomeValid(final SweepPoint point) {
+        return setupValidity.isValid() && point.validity().isValid();
+    }
+
     /** Returns whether longer forks have decided a rate. */
     boolean hasConfirmationAt(final double ratePerSecond) {
         return points.stream().anyMatch(point -> point.ratePerSecond() == ratePerSecond && point.hasConfirmation());

@@ -13,6 +13,8 @@ import java.util.List;
  * @param inconclusiveCount the number of forks without a decision.
  * @param hasConfirmation whether the counts and reasons are those of the longer forks that were to confirm the rate.
  * @param reasons the explanation of each failed or inconclusive fork.
+ * @param validity that of the outcome at this rate, for which overload is the evidence.
+ * @param rowValidity that of the measured values, as in every export.
  */
 public record SweepPoint(
         double ratePerSecond,
@@ -26,7 +28,8 @@ public record SweepPoint(
         int inconclusiveCount,
         boolean hasConfirmation,
         List<String> reasons,
-        Validity validity) {
+        Validity validity,
+        Validity rowValidity) {
     /** Returns the combined outcome of the forks. */
     public RateOutcome outcome() {
         if (sustainedCount > 0) {

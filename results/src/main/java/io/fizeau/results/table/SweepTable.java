@@ -35,7 +35,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
     private static final String CSV_HEADER =
             "label,complete,variant,transport,wait_strategy,message_bytes,impair,params,"
                     + "offered_per_s,sent_per_s,p50_ns,p99_ns,p999_ns,schedule_lag_p99_ns,sustained,failed,inconclusive,outcome,reason,"
-                    + "max_sustained_per_s,min_failed_per_s,state,parts,parts_disagree,valid,findings,reasons,warnings";
+                    + "max_sustained_per_s,min_failed_per_s,state,parts,parts_disagree,valid,findings,reasons,warnings,outcome_valid";
 
     private static final Set<String> ALWAYS_SHOWN_PARAMS = Set.of(
             Variant.PARAMETER,
@@ -116,7 +116,9 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                         "points",
                         curve.points().stream()
                                 .map(point ->
-                                        fields(point).with(point.validity().fields()))
+                                        fields(point)
+                                        .with(point.rowValidity().fields())
+                                        .with("outcomeValid", curve.isOutcomeValid(point)))
                                 .toList());
     }
 
@@ -160,11 +162,11 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
     }
 
     private Fields record(final SweepCurve curve, final SweepPoint point) {
-        final Validity validity = Validity.merge(Stream.of(curve.setupValidity(), point.validity()));
         return fields(curve)
                 .with(fields(point))
                 .withCsvNames()
-                .with(validity.columns())
+                .with(point.rowValidity().columns())
+                .with("outcome_valid", curve.isOutcomeValid(point))
                 .with("label", run.manifest().label())
                 .with("complete", run.manifest().complete());
     }
@@ -224,7 +226,15 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                         .map(fork -> fork.note(Notes.SWEEP_REASON))
                         .filter(reason -> !reason.isEmpty())
                         .toList(),
-                Validity.of(run, row).ofSetup(false).ofVerdict(count(decisions, RateOutcome.FAIL) > 0));
+                Validity.of(run, row).ofSetup(false).ofVerdict(count(decisions, RateOutcome.FAIL) > 0),
+                Validity.of(run, withInterruptedForks(run, row)));
+    }
+
+    private static Row withInterruptedForks(final Run run, final Row step) {
+        return run.rows().stream()
+                .filter(row -> row.key().equals(step.key()))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static int count(final List<ForkResult> decisions, final RateOutcome outcome) {

@@ -1,0 +1,32 @@
+package io.fizeau.results.metric;
+
+import io.fizeau.results.run.Row;
+import io.fizeau.results.suite.Metrics;
+
+/**
+ * Tells the secondary results that Fizeau wrote from those of JMH's profilers, which {@link JmhScores} reads. A profiler may
+ * choose any label, so ours must be recognisable: the tests of the suites fail for one that is not. Stateless.
+ */
+public final class OwnResults {
+    private OwnResults() {}
+
+    /**
+     * Returns whether a secondary result of a row is Fizeau's. It is if {@link Metrics} or the row's suite declares it, if its label
+     * has a prefix such as {@code wire:}, or if it is the mean of a latency distribution.
+     */
+    public static boolean contains(final Row row, final String label) {
+        return row.suite().isPresent()
+                && !JmhScores.lacksRawData(row, label)
+                && (label.contains(":")
+                        || Metrics.isOwn(label)
+                        || row.suite().get().metrics().stream()
+                                .anyMatch(metric -> metric.id().equals(label))
+                        || isDistribution(row, label));
+    }
+
+    /** Every distribution is written with its percentiles, whatever its name. JMH calls its own median {@code p0.50}. */
+    private static boolean isDistribution(final Row row, final String label) {
+        return row.successfulForks().stream()
+                .anyMatch(fork -> fork.secondary(label + ':' + Metrics.P50.id()).isPresent());
+    }
+}
