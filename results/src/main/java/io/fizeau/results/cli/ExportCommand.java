@@ -34,7 +34,10 @@ import picocli.CommandLine.Spec;
             "--format zip packs one run (default: the latest) for archiving or sharing. Every command can read a packed run. It"
                     + " excludes the console log, the reports and the merged jmh.json."
         },
-        footer = {"", "Exit status: 0 on success, 2 if a run cannot be read or if the ZIP file already exists, 4 if the disk is full."},
+        footer = {
+            "",
+            "Exit status: 0 on success, 2 if a run cannot be read or if the ZIP file already exists, 4 if the disk is full."
+        },
         mixinStandardHelpOptions = true)
 public final class ExportCommand implements Callable<Integer> {
     @Mixin

@@ -71,7 +71,11 @@ public final class QueryCommand implements Callable<Integer> {
             throw new ResultsException("--timeout " + timeoutSeconds + " is not allowed: it takes 0 or more seconds");
         }
         if (isTyped) {
-            StoreQuery.execute(store, sql, timeoutSeconds, new TypedResultWriter(spec.commandLine().getOut()));
+            StoreQuery.execute(
+                    store,
+                    sql,
+                    timeoutSeconds,
+                    new TypedResultWriter(spec.commandLine().getOut()));
             return 0;
         }
         format.write(

@@ -79,7 +79,8 @@ public final class ScratchDirectory {
     }
 
     private static IOException notScratchDirectoryError(final Path path) {
-        return new FileSystemException(null, null, path + " is not a scratch directory of Fizeau; move or delete it and try again");
+        return new FileSystemException(
+                null, null, path + " is not a scratch directory of Fizeau; move or delete it and try again");
     }
 
     /** Retries because an exiting child process may still create files, or another process may delete the same tree. */

@@ -2,6 +2,7 @@ package io.fizeau.results.metric;
 
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metrics;
+import java.util.List;
 
 /**
  * Tells the secondary results that Fizeau wrote from those of JMH's profilers, which {@link JmhScores} reads. A profiler may
@@ -14,7 +15,7 @@ public final class OwnResults {
      * Returns whether a secondary result of a row is Fizeau's. It is if {@link Metrics} or the row's suite declares it, if its label
      * has a prefix such as {@code wire:}, or if it is the mean of a latency distribution.
      */
-    public static boolean contains(final Row row, final String label) {
+    static boolean contains(final Row row, final String label) {
         return row.suite().isPresent()
                 && !JmhScores.lacksRawData(row, label)
                 && (label.contains(":")
@@ -22,6 +23,16 @@ public final class OwnResults {
                         || row.suite().get().metrics().stream()
                                 .anyMatch(metric -> metric.id().equals(label))
                         || isDistribution(row, label));
+    }
+
+    /** Returns the labels of a row's secondary results that are read as a profiler's. */
+    public static List<String> foreignLabels(final Row row) {
+        return row.successfulForks().stream()
+                .flatMap(fork -> fork.result().stream())
+                .flatMap(result -> result.secondary().keySet().stream())
+                .distinct()
+                .filter(label -> !contains(row, label))
+                .toList();
     }
 
     /** Every distribution is written with its percentiles, whatever its name. JMH calls its own median {@code p0.50}. */

@@ -34,7 +34,11 @@ final class ForkAggregations {
     /** A value that changes loses its printed text. A metric without fork values is unchanged. */
     static void unify(final StoreTables tables) {
         final String metrics = tables.get("metrics");
-        tables.define("metrics", String.format(Locale.ROOT, """
+        tables.define(
+                "metrics",
+                String.format(
+                        Locale.ROOT,
+                        """
                 WITH stored AS %1$s,
                 kinds AS (
                     SELECT run, row, metric, jmh_score, %3$s AND is_suite AS is_own, %4$s AS is_of_profiler
@@ -56,11 +60,20 @@ final class ForkAggregations {
                     FROM (SELECT *, %5$s AS rank, (%6$s)[n - 1] * error AS half_width FROM samples))
                 SELECT stored.* REPLACE (
                     if(is_changed, new_value, value) AS value, if(is_changed, NULL, text) AS text,
-                    if(is_unified, if(has_interval, new_low, NULL), within_run_low) AS within_run_low,
-                    if(is_unified, if(has_interval, new_high, NULL), within_run_high) AS within_run_high)
+                    if(has_new_interval, if(has_interval, new_low, NULL), within_run_low) AS within_run_low,
+                    if(has_new_interval, if(has_interval, new_high, NULL), within_run_high) AS within_run_high)
                 FROM stored LEFT JOIN unified USING (run, row, metric),
                     LATERAL (SELECT is_median OR abs(value - median) <= 1e-9 * abs(median) AS is_unified),
-                    LATERAL (SELECT is_unified AND abs(value - new_value) > 1e-9 * abs(new_value) AS is_changed)
-                """, metrics, tables.get("forks"), IS_OWN, IS_OF_PROFILER, RANK, T_QUANTILES, tables.get("rows")));
+                    LATERAL (SELECT is_unified AND abs(value - new_value) > 1e-9 * abs(new_value) AS is_changed),
+                    LATERAL (SELECT is_changed OR is_unified AND NOT coalesce(
+                        abs(within_run_low - new_low) + abs(within_run_high - new_high) <= 1e-9 * abs(new_value), false) AS has_new_interval)
+                """,
+                        metrics,
+                        tables.get("forks"),
+                        IS_OWN,
+                        IS_OF_PROFILER,
+                        RANK,
+                        T_QUANTILES,
+                        tables.get("rows")));
     }
 }

@@ -67,8 +67,7 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
 
     private int nextPartNumber;
 
-    private ParquetStore(
-            final Path directory, final DuckDb duckDb, final StoreCatalog catalog) {
+    private ParquetStore(final Path directory, final DuckDb duckDb, final StoreCatalog catalog) {
         this.directory = directory;
         this.duckDb = duckDb;
         files = new PartFiles(directory, duckDb);
@@ -130,7 +129,8 @@ public final class ParquetStore implements RunTarget, AutoCloseable {
                         + ": contains Parquet files but no store.json: choose another directory with"
                         + " --out, or remove this one and export again");
             }
-            final DuckDb duckDb = DuckDb.open(PartFiles.stagingDirectory(directory).resolve("spill"));
+            final DuckDb duckDb =
+                    DuckDb.open(PartFiles.stagingDirectory(directory).resolve("spill"));
             final ParquetStore store = new ParquetStore(
                     directory, duckDb, catalog.orElseGet(() -> new StoreCatalog(1, List.of(), List.of())));
             try {

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The result of a sweep: latency versus offered load, and the maximum sustainable rate.
@@ -115,8 +114,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 .with(
                         "points",
                         curve.points().stream()
-                                .map(point ->
-                                        fields(point)
+                                .map(point -> fields(point)
                                         .with(point.rowValidity().fields())
                                         .with("outcomeValid", curve.isOutcomeValid(point)))
                                 .toList());

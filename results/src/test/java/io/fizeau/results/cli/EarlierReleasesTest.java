@@ -1,15 +1,15 @@
 package io.fizeau.results.cli;
 
+import static io.fizeau.results.StoredRuns.unpack;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.StoredRuns;
 import io.fizeau.results.run.Intervention;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.store.StoreTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * are from the JMH files, and from that release's {@code query}.
  */
 class EarlierReleasesTest {
-    private static final Path STORED = Path.of("src/test/resources/stored");
+    private static final Path STORED = StoredRuns.OF_EARLIER_RELEASES;
     private static final String FIRST_P50 = "select value from forks where run = '%s' and benchmark like 'Round%%'"
             + " and metric = 'p50' and transport = 'tcp-nio' order by fork limit 1";
 
@@ -139,7 +139,7 @@ class EarlierReleasesTest {
                 .containsExactly("202,true,true");
         assertThat(query("select round(geomean(value)) from forks" + p50)).containsExactly("202");
         assertThat(query("select count(*), count(value), count(text) from metrics"))
-                .containsExactly("995,993,946");
+                .containsExactly("995,993,942");
         String values =
                 "select row, metric, value::FLOAT from metrics where run = 'overview' and metric similar to '.*(cpu|slice|p50|throughput).*' order by all";
         List<String> migrated = query(values);
@@ -260,18 +260,6 @@ class EarlierReleasesTest {
         return Stream.of(StoreTable.values())
                 .map(table -> query("from " + table.label() + " where run <> 'new' order by all"))
                 .toList();
-    }
-
-    private static Path unpack(String name, Path directory) throws IOException {
-        try (FileSystem zip = FileSystems.newFileSystem(STORED.resolve(name));
-                Stream<Path> entries = Files.walk(zip.getPath(""))) {
-            for (Path entry : entries.filter(Files::isRegularFile).toList()) {
-                Path file = directory.resolve(entry.toString());
-                Files.createDirectories(file.getParent());
-                Files.copy(entry, file);
-            }
-        }
-        return directory;
     }
 
     private String store() {

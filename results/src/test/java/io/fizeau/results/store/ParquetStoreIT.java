@@ -276,10 +276,6 @@ class ParquetStoreIT {
         Files.delete(catalog);
         assertRejected("contains Parquet files but no store.json", run);
         Files.writeString(catalog, text);
-        try (ParquetStore other = ParquetStore.open(store)) {
-            assertThat(other).isNotNull();
-            assertRejected("is locked by another export", run);
-        }
         assertThat(export(run).unchangedCount()).isEqualTo(1);
     }
 

@@ -12,6 +12,7 @@ import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.validity.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,6 +151,27 @@ class SweepTableTest {
         assertThat(OutputFormat.TEXT.render(table(), true))
                 .contains("8000/s: 8000/s was sustained")
                 .doesNotContainIgnoringCase("invalid");
+    }
+
+    @Test
+    void shouldExportASaturatedStepAsInvalidWithAValidOutcome() throws IOException {
+        fork(0, "8000", 20_000, 60_000, "pass", "");
+        builder.openLoop(1, "tcp-nio", "16000", 10_000, 6_000, 0, 20_000, 60_000);
+        builder.note("sweep", "fail").note("sweepReason", "sent 61.0 % of the rate");
+        sweep("FOUND", 8_000, 16_000.0, "sent 61.0 % of the rate");
+        final SweepTable table = table();
+
+        assertThat(table.run().rows())
+                .extracting(row -> Validity.of(table.run(), row).isValid())
+                .containsExactly(true, false);
+        assertThat(new ObjectMapper()
+                        .readTree(OutputFormat.JSON.render(table, true))
+                        .at("/curves/0/points"))
+                .extracting(point -> point.path("valid") + " " + point.path("outcomeValid"))
+                .containsExactly("true true", "false true");
+        assertThat(OutputFormat.CSV.render(table, true).lines().toList().get(2))
+                .contains(",FOUND,1,false,false,SATURATED")
+                .endsWith(",true");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
+import io.fizeau.results.metric.OwnResults;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
@@ -113,6 +114,10 @@ class SuiteRunsIT {
                         .allSatisfy(row -> assertThat(RowMetrics.primary(row))
                                 .extracting(RowMetric::metric)
                                 .containsAnyElementsOf(suite.descriptor().primaryMetrics())));
+        assertThat(rows.stream().flatMap(row -> OwnResults.foreignLabels(row).stream()))
+                .as(
+                        "results that are read as a profiler's: declare them in Metrics or the suite, or give them a prefix")
+                .allMatch(label -> label.matches("gc\\..*|p\\d\\.\\d+"));
         assertThat(folder.resolve("report.html"))
                 .content()
                 .contains(
