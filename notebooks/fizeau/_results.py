@@ -44,10 +44,10 @@ _DETAILS = ["interval", "min", "max", "forks", "jmh_score", "jmh_error", "better
 # A name such as 1 or true must stay text, and a column without any value must keep its type.
 _TEXT_COLUMNS = """run side label jdk commit location name title scenario suite benchmark benchmark_full mode jvm_args
     parameter text unit metric metric_label lead_metric result baseline baseline_run value_text outcome interval reasons
-    description latency kind variant transport impair limited_by wait_strategy choice reference condition against version
+    description latency kind variant transport impair limited_by wait_strategy choice reference condition against
     java plugins collector client_jvm server_jvm incomplete_reason preset topology host_name cpu kernel command hosts
     params warnings workload transport_name transport_options top_layer congestion link_without_loss evidence colour
-    server_jvm_args severity details better verdict state reason""".split()
+    server_jvm_args severity details better verdict state reason version""".split()
 # The columns whose type depends on their table.
 _TYPES = {"effects": {"value": str}, "variants": {"baseline": bool}}
 

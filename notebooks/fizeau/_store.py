@@ -30,7 +30,9 @@ def query(sql: str, store: str | os.PathLike[str] | None = None) -> pd.DataFrame
     names, types, *rows = json.loads("[" + process.stdout.strip().replace("\n", ",") + "]")
     columns = {index: _column([row[index] for row in rows], sql_type) for index, sql_type in enumerate(types)}
     # A name must select one column, so a repeated one is numbered, as by read_csv.
-    unique = [f"{name}.{names[:index].count(name)}" if name in names[:index] else name for index, name in enumerate(names)]
+    unique = [
+        f"{name}.{names[:index].count(name)}" if name in names[:index] else name for index, name in enumerate(names)
+    ]
     return pd.DataFrame(columns).set_axis(unique, axis="columns")
 
 

@@ -61,7 +61,8 @@ class QueryTypesTest(unittest.TestCase):
 
     def test_text_stays_text_under_any_name(self):
         texts = ["1.10", "007", "true", "", "NaN", "'=1", "a\r\nb\u2028\u00b5", None]
-        sql = """select unnest(['1.10', '007', 'true', '', 'NaN', '''=1', e'a\\r\\nb' || chr(8232) || chr(181), null]) v"""
+        sql = """select unnest(['1.10', '007', 'true', '', 'NaN', '''=1',
+            e'a\\r\\nb' || chr(8232) || chr(181), null]) v"""
 
         self.assertEqual(list(fizeau.query(sql, self.store).v), texts)
 

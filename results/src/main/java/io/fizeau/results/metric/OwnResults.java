@@ -35,9 +35,10 @@ public final class OwnResults {
                 .toList();
     }
 
-    /** Every distribution is written with its percentiles, whatever its name. JMH calls its own median {@code p0.50}. */
+    /** Every distribution is written with percentiles, whatever its name. JMH names its own like {@code p0.50}. */
     private static boolean isDistribution(final Row row, final String label) {
         return row.successfulForks().stream()
-                .anyMatch(fork -> fork.secondary(label + ':' + Metrics.P50.id()).isPresent());
+                .anyMatch(fork -> Metrics.PERCENTILES.stream()
+                        .anyMatch(name -> fork.secondary(label + ':' + name).isPresent()));
     }
 }

@@ -44,7 +44,7 @@ final class ForkAggregations {
                     SELECT run, row, metric, jmh_score, %3$s AND is_suite AS is_own, %4$s AS is_of_profiler
                     FROM stored
                     LEFT JOIN (SELECT DISTINCT run, row, metric[:-5] AS metric, true AS is_distribution FROM stored
-                        WHERE metric LIKE '%%:p50') USING (run, row, metric)
+                        WHERE metric LIKE '%%:p50' OR metric LIKE '%%:max') USING (run, row, metric)
                     LEFT JOIN (SELECT run, row, suite IS NOT NULL AS is_suite
                         FROM (FROM %7$s UNION ALL BY NAME SELECT NULL::VARCHAR AS suite WHERE false)) USING (run, row)
                     WHERE is_own OR is_of_profiler),

@@ -13,6 +13,7 @@ public final class ExportProgress {
     private final Consumer<String> output;
     private final LongSupplier nanoTime;
     private long nextReportNs;
+    private boolean hasWaited;
 
     /**
      * Creates a reporter and starts its timer.
@@ -26,9 +27,12 @@ public final class ExportProgress {
         nextReportNs = nanoTime.getAsLong() + INITIAL_DELAY_NS;
     }
 
-    /** Reports that another export writes to the directory. */
+    /** Reports once that another export writes to the directory. */
     void onWait(final Path directory) {
-        output.accept("waiting for another export to " + directory);
+        if (!hasWaited) {
+            hasWaited = true;
+            output.accept("waiting for another export to " + directory);
+        }
     }
 
     /** Reports progress if the interval has elapsed and runs remain. */

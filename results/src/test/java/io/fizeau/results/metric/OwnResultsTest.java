@@ -7,15 +7,18 @@ import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metric;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OwnResultsTest {
     @Test
     void shouldTakeOnlyJmhsResultsOfAStoredRunForAProfilers() throws IOException {
-        for (final Path run : StoredRuns.all()) {
+        for (final Path run : runs()) {
             for (final Row row : RunReader.read(run).rows()) {
                 if (row.suite().isPresent()) {
                     assertThat(OwnResults.foreignLabels(row))
@@ -26,14 +29,14 @@ class OwnResultsTest {
         }
     }
 
-    /** A column of the store must not depend on which suite has written a metric. */
+    /** Any suite may write these. One with a prefix belongs to the suite that declares it. */
     @Test
-    void shouldAggregateEachSecondaryResultInOneWay() throws IOException {
+    void shouldAggregateEachResultWithoutAPrefixInOneWay() throws IOException {
         final Map<String, Metric> first = new HashMap<>();
-        for (final Path run : StoredRuns.all()) {
+        for (final Path run : runs()) {
             for (final Row row : RunReader.read(run).rows()) {
                 for (final RowMetric each : RowMetrics.of(row)) {
-                    if (row.successfulForks().get(0).secondary(each.id()).isPresent()
+                    if (!each.id().contains(":") && row.successfulForks().get(0).secondary(each.id()).isPresent()
                             && row.suite().isPresent()) {
                         first.putIfAbsent(each.id(), each.metric());
                         assertThat(each.metric().aggregation())
@@ -42,6 +45,19 @@ class OwnResultsTest {
                     }
                 }
             }
+        }
+    }
+
+    /** Those of the Python package have size classes with too few messages for a median. */
+    private static List<Path> runs() throws IOException {
+        try (Stream<Path> earlier = Files.list(StoredRuns.OF_EARLIER_RELEASES);
+                Stream<Path> ofPython = Files.list(Path.of("../notebooks/tests/runs"))) {
+            return Stream.of(
+                            StoredRuns.all().stream(),
+                            earlier.filter(file -> file.getFileName().toString().startsWith("manifest-")),
+                            ofPython)
+                    .flatMap(runs -> runs)
+                    .toList();
         }
     }
 }

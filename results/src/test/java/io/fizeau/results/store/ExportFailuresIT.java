@@ -50,7 +50,6 @@ class ExportFailuresIT {
     @Test
     void shouldRemoveThePartialFilesOfAnUpgrade() throws IOException {
         final Path store = StoredRuns.unpack("store-12.zip", temp.resolve("store"));
-        Files.createFile(store.resolve(".lock"));
         // The tables before this one are written.
         Files.createFile(store.resolve(StoreTable.EFFECTS.label()));
         final List<Path> before = files(store);
