@@ -1,7 +1,6 @@
 package io.fizeau.results.store;
 
 import io.fizeau.results.run.ResultsException;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -41,12 +40,6 @@ final class DuckDb implements AutoCloseable {
         try {
             return new DuckDb(DriverManager.getConnection("jdbc:duckdb:", settings));
         } catch (final SQLException | LinkageError e) {
-            // The driver unpacks its library into the temporary directory. Only a write that fails has the plain type.
-            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-                if (cause instanceof IOException failure && failure.getClass().equals(IOException.class)) {
-                    throw WriteFailure.ioError(Path.of(System.getProperty("java.io.tmpdir")), failure);
-                }
-            }
             throw new ResultsException(
                     "DuckDB cannot run here (" + e + "): use 'fizeau export --format csv', which does not need it");
         }

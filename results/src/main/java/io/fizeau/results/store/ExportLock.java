@@ -62,7 +62,8 @@ final class ExportLock implements AutoCloseable {
     /** Returns what tells a file from a later one at the same path; empty if there is none. */
     private static Optional<Object> identity(final Path file) throws IOException {
         try {
-            final Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+            final Object key =
+                    Files.readAttributes(file, BasicFileAttributes.class).fileKey();
             return Optional.of(key == null ? file : key);
         } catch (final NoSuchFileException ignored) {
             return Optional.empty();

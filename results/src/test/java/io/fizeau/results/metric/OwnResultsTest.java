@@ -36,7 +36,8 @@ class OwnResultsTest {
         for (final Path run : runs()) {
             for (final Row row : RunReader.read(run).rows()) {
                 for (final RowMetric each : RowMetrics.of(row)) {
-                    if (!each.id().contains(":") && row.successfulForks().get(0).secondary(each.id()).isPresent()
+                    if (!each.id().contains(":")
+                            && row.successfulForks().get(0).secondary(each.id()).isPresent()
                             && row.suite().isPresent()) {
                         first.putIfAbsent(each.id(), each.metric());
                         assertThat(each.metric().aggregation())
