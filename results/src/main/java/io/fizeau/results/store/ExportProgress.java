@@ -1,5 +1,6 @@
 package io.fizeau.results.store;
 
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -12,6 +13,7 @@ public final class ExportProgress {
     private final Consumer<String> output;
     private final LongSupplier nanoTime;
     private long nextReportNs;
+    private boolean hasWaited;
 
     /**
      * Creates a reporter and starts its timer.
@@ -23,6 +25,14 @@ public final class ExportProgress {
         this.output = output;
         this.nanoTime = nanoTime;
         nextReportNs = nanoTime.getAsLong() + INITIAL_DELAY_NS;
+    }
+
+    /** Reports once that another export writes to the directory. */
+    void onWait(final Path directory) {
+        if (!hasWaited) {
+            hasWaited = true;
+            output.accept("waiting for another export to " + directory);
+        }
     }
 
     /** Reports progress if the interval has elapsed and runs remain. */
