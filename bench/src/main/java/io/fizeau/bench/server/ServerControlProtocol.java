@@ -1,5 +1,6 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.core.process.OutputQuote;
 import io.fizeau.bench.common.counters.NamespaceCounters;
 import io.fizeau.bench.common.host.ChildProcessCpu;
 import io.fizeau.bench.common.host.HeapWarmUp;
@@ -70,7 +71,7 @@ public final class ServerControlProtocol {
     static final String FATAL_ERROR = "fatal server error: ";
 
     /** The prefix of a managed process's output on standard error. The fork repeats such lines, so JMH's log has them. */
-    static final String PROCESS_OUTPUT = "[process] ";
+    static final String PROCESS_OUTPUT = OutputQuote.LINE.of("");
 
     /** JMH redirects a fork's {@code System.err} to the user's terminal, but the file descriptor to its log. */
     private static final PrintStream LOG =

@@ -1,5 +1,6 @@
 package io.fizeau.bench.server;
 
+import io.fizeau.bench.common.settings.JvmExit;
 import io.fizeau.bench.common.counters.HostTraffic;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
@@ -54,11 +55,15 @@ public final class ServerProcess implements BenchmarkServer {
      */
     private static final long EXIT_DETECTION_TIMEOUT_MS = 2_000;
 
+    private static final long READER_TIMEOUT_MS = 500;
+
     private final Process process;
+    private final List<Thread> readers;
     private final Writer commandWriter;
     private final LinkedBlockingQueue<String> responses = new LinkedBlockingQueue<>();
     private final Map<Note, String> notes = new ConcurrentSkipListMap<>();
-    private volatile String error = ""; // written by the thread that reads standard error
+    private volatile String error = ""; // written by the readers, as is fatalError
+    private volatile String fatalError = "";
     private @Nullable Address address; // guarded by this
     private final Optional<LinkClient> linkClient;
 
@@ -66,8 +71,8 @@ public final class ServerProcess implements BenchmarkServer {
         this.process = process;
         this.linkClient = linkClient;
         this.commandWriter = process.outputWriter(StandardCharsets.UTF_8);
-        startReader("server-out", process.getInputStream(), this::onLine);
-        startReader("server-err", process.getErrorStream(), this::onErrorLine);
+        this.readers = List.of(startReader("server-out", process.getInputStream(), this::onLine),
+        startReader("server-err", process.getErrorStream(), this::onErrorLine));
     }
 
     /**
@@ -294,16 +299,21 @@ public final class ServerProcess implements BenchmarkServer {
     public String serverError() {
         try {
             if (!process.waitFor(EXIT_DETECTION_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                final String reason = error;
+                final String reason = fatalError.isEmpty() ? error : fatalError;
                 return reason.isEmpty() ? "" : "the server process reported: " + reason;
+            }
+            // The last lines can still be in the pipes.
+            for (final Thread reader : readers) {
+                reader.join(READER_TIMEOUT_MS);
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             return "";
         }
-        final String reason = error;
-        return "the server process ended with exit status " + process.exitValue()
-                + (reason.isEmpty() ? "" : ": " + reason);
+        return "the server process ended with "
+                + (fatalError.isEmpty()
+                        ? JvmExit.describe(process.exitValue(), List.of(error))
+                        : JvmExit.status(process.exitValue()) + ": " + fatalError);
     }
 
     @Override
@@ -372,28 +382,32 @@ public final class ServerProcess implements BenchmarkServer {
         }
     }
 
-    /** Keeps the fatal error, or else the last line. Of a stack trace, it keeps only the first line. */
+    /** Keeps the first fatal error, and the last line that may explain an exit. Both readers call it. */
     private void onErrorLine(final String line) {
         if (line.startsWith(ServerControlProtocol.PROCESS_OUTPUT)) {
             ServerControlProtocol.log(line);
-        } else if (BenchmarkJvm.isDiagnosticLine(line) && !line.startsWith("\t") && !line.startsWith("    at ")) {
-            if (!error.startsWith(ServerControlProtocol.FATAL_ERROR)) {
-                error = line.strip();
-            }
+            return;
+        }
+        if (fatalError.isEmpty()) {
+            (line.startsWith(ServerControlProtocol.FATAL_ERROR) ? Optional.of(line.strip()) : JvmExit.fatalError(List.of(line)))
+                    .ifPresent(cause -> fatalError = cause);
+        }
+        if (JvmExit.mayBeCause(line)) {
+            error = line.strip();
         }
     }
 
-    private static void startReader(final String name, final InputStream stream, final Consumer<String> lineConsumer) {
-        PinnedThreads.newDaemon(name, () -> {
-                    try (BufferedReader lines =
-                            new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-                        lines.lines().forEach(lineConsumer);
-                    } catch (final IOException | UncheckedIOException e) {
-                        // The process exited mid-line.
-                        lineConsumer.accept("");
-                    }
-                })
-                .start();
+    private static Thread startReader(final String name, final InputStream stream, final Consumer<String> lineConsumer) {
+        final Thread reader = PinnedThreads.newDaemon(name, () -> {
+            try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+                lines.lines().forEach(lineConsumer);
+            } catch (final IOException | UncheckedIOException e) {
+                // The process exited mid-line.
+                lineConsumer.accept("");
+            }
+        });
+        reader.start();
+        return reader;
     }
 
     private final class RemoteHost implements ServerHost {

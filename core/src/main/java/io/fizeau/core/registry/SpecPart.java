@@ -58,7 +58,8 @@ public record SpecPart(String name, Map<String, String> options) {
                 .collect(Collectors.joining("&", options.isEmpty() ? name : name + '?', ""));
     }
 
-    private static String decode(final String value) {
+    /** Reverses {@link #encode}. */
+    public static String decode(final String value) {
         return PERCENT_ENCODED_PATTERN
                 .matcher(value)
                 .replaceAll(

@@ -27,10 +27,6 @@ public record JvmCommand(String java, String classPath, String plugins, List<Str
     /** The option that Agrona requires. */
     public static final String ADD_OPENS = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";
 
-    /** The environment variables from which every JVM reads options. */
-    public static final List<String> OPTION_VARIABLES =
-            List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
-
     /**
      * The property that marks the end of the user's JVM options. The runner appends it, and JMH then appends the
      * options of its profilers.
@@ -55,33 +51,22 @@ public record JvmCommand(String java, String classPath, String plugins, List<Str
             "-Dfizeau\\.(link|ports|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds\\*=off"
                     + "|-Xlog:gc,gc\\+phases,safepoint:file=.*%p\\.gc\":.*|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
 
-    private static final Pattern QUOTED_WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)++");
-
     /** Copies the options. */
     public JvmCommand {
         options = List.copyOf(options);
     }
 
-    /** Returns the command of this JVM. It omits the options of {@link #OPTION_VARIABLES} and of a wrapper, which a child gets anyway. */
+    /** Returns the command of this JVM. It omits the {@link EnvironmentOptions} and those of a wrapper, which a child gets anyway. */
     public static JvmCommand current() {
-        final List<String> environmentOptions = OPTION_VARIABLES.stream()
-                .flatMap(name -> Optional.ofNullable(System.getenv(name)).stream())
-                .toList();
         return new JvmCommand(
                 System.getProperty(NamedJava.PROPERTY, ""),
                 System.getProperty("java.class.path"),
                 PluginLoader.currentPropertyValue(),
-                sharedOptions(ManagementFactory.getRuntimeMXBean().getInputArguments(), environmentOptions));
+                sharedOptions(ManagementFactory.getRuntimeMXBean().getInputArguments(), EnvironmentOptions.read()));
     }
 
-    static List<String> sharedOptions(final List<String> inputArguments, final List<String> environmentOptions) {
-        final List<String> arguments = new ArrayList<>(inputArguments);
-        normalize(environmentOptions.stream()
-                        .flatMap(value -> QUOTED_WORD.matcher(value).results())
-                        .map(MatchResult::group)
-                        .map(word -> word.replaceAll("\"([^\"]*)\"|'([^']*)'", "$1$2"))
-                        .toList())
-                .forEach(arguments::remove);
+    static List<String> sharedOptions(final List<String> inputArguments, final EnvironmentOptions environment) {
+        final List<String> arguments = environment.removeFrom(inputArguments);
         for (int i = arguments.size() - 1; i >= 0; i--) {
             if (NamedJava.isOwnOption(arguments.get(i))) {
                 arguments.subList(0, i + 1).clear();

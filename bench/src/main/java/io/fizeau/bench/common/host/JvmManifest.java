@@ -1,5 +1,7 @@
 package io.fizeau.bench.common.host;
 
+import io.fizeau.transports.link.EnvironmentOptions;
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.core.host.HostFiles;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
@@ -13,7 +15,7 @@ import java.util.regex.Pattern;
 /**
  * The metadata of this JVM: version, arguments, garbage collector, heap size and the effective value of each
  * non-default flag. The keys match those that a run's manifest uses for the forked JVM. A value that cannot be read is
- * included with the cause.
+ * included with the cause. It has no secret, and no value of a property or an agent from the environment.
  */
 public final class JvmManifest {
     /**
@@ -36,7 +38,7 @@ public final class JvmManifest {
         final RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
         final Map<String, String> metadata = new LinkedHashMap<>();
         metadata.put("executable", System.getProperty("java.home") + "/bin/java");
-        metadata.put("arguments", String.join(" ", runtime.getInputArguments()));
+        metadata.put("arguments", String.join(" ", SecretOptions.printable(runtime.getInputArguments(), EnvironmentOptions.read())));
         metadata.put("javaVersion", System.getProperty("java.version"));
         metadata.put("vmName", runtime.getVmName());
         metadata.put("vmVersion", runtime.getVmVersion());
@@ -58,7 +60,7 @@ public final class JvmManifest {
             final String value = matcher.group(1) == null
                     ? matcher.group(4)
                     : Boolean.toString(matcher.group(1).equals("+"));
-            metadata.put("flag." + name, value);
+            metadata.put("flag." + name, SecretOptions.printableFlag(name, value));
         }
         addCollector(metadata);
     }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.common.settings;
 
+import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.transports.link.JvmCommand;
 import java.nio.file.Path;
@@ -104,9 +105,9 @@ public final class BenchmarkJvm {
      * @return a parenthesised text with a leading space, or an empty string if there are none.
      */
     public static String describeEnvironmentOptions() {
-        final String assignments = JvmCommand.OPTION_VARIABLES.stream()
+        final String assignments = EnvironmentOptions.VARIABLES.stream()
                 .filter(name -> System.getenv(name) != null)
-                .map(name -> name + '=' + System.getenv(name))
+                .map(name -> name + '=' + SecretOptions.printableVariable(System.getenv(name)))
                 .collect(Collectors.joining(" "));
         return assignments.isEmpty() ? "" : " (" + assignments + " adds options to those of the benchmark: unset it)";
     }

@@ -42,12 +42,12 @@ public final class JvmOptions {
         for (final String option : options) {
             if (!option.startsWith("-")) {
                 throw TransportException.badRequest(
-                        "'" + option + "' is no JVM option: quote a value that contains a space");
+                        "'" + SecretOptions.printable('-' + option).substring(1) + "' is no JVM option: quote a value that contains a space");
             }
             final String earlier = optionsBySetting.put(setting(option), option);
             if (earlier != null && !earlier.equals(option)) {
                 throw TransportException.badRequest(
-                        "the JVM options " + earlier + " and " + option + " conflict: remove one");
+                        "the JVM options " + SecretOptions.printable(earlier) + " and " + SecretOptions.printable(option) + " conflict: remove one");
             }
         }
         return options;
@@ -71,6 +71,23 @@ public final class JvmOptions {
     /** Returns the words of a text, or throws a {@link TransportException} if a quote is not closed. */
     public static List<String> split(final String text) {
         final List<String> words = new ArrayList<>();
+        final char openQuote = split(text, words);
+        if (openQuote != 0) {
+            throw TransportException.badRequest("the quote " + openQuote + " is not closed in: "
+                    + String.join(" ", words.stream().map(SecretOptions::printable).toList()));
+        }
+        return words;
+    }
+
+    /** Returns a word without its quotes and backslashes. A quote need not be closed. */
+    static String unquote(final String word) {
+        final List<String> parts = new ArrayList<>();
+        split(word, parts);
+        return String.join(" ", parts);
+    }
+
+    /** Adds the words of a text to a list, and returns the quote that is open at the end, or 0. */
+    private static char split(final String text, final List<String> words) {
         final StringBuilder word = new StringBuilder();
         char quote = 0;
         int position = 0;
@@ -89,12 +106,9 @@ public final class JvmOptions {
                 word.append(c);
             }
         }
-        if (quote != 0) {
-            throw TransportException.badRequest("the quote " + quote + " is not closed in: " + text);
-        }
         words.add(word.toString());
         words.removeIf(String::isEmpty);
-        return words;
+        return quote;
     }
 
     private static boolean canEscape(final char quote, final char next) {

@@ -82,7 +82,7 @@ import java.util.stream.Collectors;
 /** Prints the plan of every kind of experiment, in full only for a dry run, and selects the display of its progress. */
 final class PlanPrinter implements RunListener {
     private final RunContext context;
-    private Redaction redaction = Redaction.NONE; // that of the plan; written by the thread of the run
+    private Redaction redaction = Redaction.ofSecrets(List.of()); // that of the plan; written by the thread of the run
 
     PlanPrinter(final RunContext context) {
         this.context = context;

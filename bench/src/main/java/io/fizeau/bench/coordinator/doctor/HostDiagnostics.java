@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.doctor;
 
+import io.fizeau.transports.link.EnvironmentOptions;
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.bench.common.pin.CpuPlacement;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
@@ -165,7 +167,7 @@ record HostDiagnostics(Map<String, String> host) {
                                 "JVM arguments",
                                 String.join(
                                         " ",
-                                        ManagementFactory.getRuntimeMXBean().getInputArguments()))
+                                        SecretOptions.printable(ManagementFactory.getRuntimeMXBean().getInputArguments(), EnvironmentOptions.read())))
                         : DiagnosticFinding.warn(
                                 "JVM arguments",
                                 "jdk.internal.misc is closed",

@@ -343,7 +343,7 @@ public final class ExperimentKeys {
             OptionGroup.GENERAL,
             ValueType.FLAG,
             "",
-            "redact host names, addresses, user names, paths, query values and servers' commands in the run folder");
+            "redact host names, addresses, user names, paths, query values, JVM properties and servers' commands in the run folder");
     public static final ExperimentKey<List<String>> SUITES = register(
             "suites",
             FOR_SUITES,

@@ -24,9 +24,15 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPREAD;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.THRESHOLD;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.VIA;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
+import io.fizeau.core.registry.SpecPart;
+import java.util.ArrayList;
+import io.fizeau.bench.common.settings.SecretOptions;
+import io.fizeau.transports.link.EnvironmentOptions;
+import io.fizeau.bench.common.settings.OptionMask;
 import io.fizeau.results.slo.SloLimit;
 import java.util.List;
 import org.openjdk.jmh.runner.options.Options;
@@ -39,6 +45,7 @@ public final class ExperimentValidation {
     public static void check(final Experiment experiment) {
         checkHosts(experiment);
         checkVariants(experiment);
+        checkSecrets(experiment);
         WHY.rejectIf(
                 experiment.get(WHY)
                         && !(experiment.isDefault(AGAINST)
@@ -109,6 +116,28 @@ public final class ExperimentValidation {
                 "has no effect without --server HOST:PORT");
     }
 
+    /** JVM options are also in the command of a managed process. */
+    private static void checkSecrets(final Experiment experiment) {
+        final List<String> texts = new ArrayList<>(experiment.get(TRANSPORTS));
+        for (final PlannedVariant variant : experiment.variants()) {
+            texts.addAll(variant.quotedJvmArgs());
+            texts.add(variant.transport());
+        }
+        final OptionMask mask = new OptionMask(List.of(), new EnvironmentOptions(List.of()), false);
+        for (final String text : texts) {
+            SecretOptions.keyWithoutValue(SpecPart.decode(text)).ifPresent(key -> {
+                throw new ExperimentException(
+                        JVM_ARGS.name(),
+                        "the run did not store the value of " + key + ": replace its placeholder in the experiment file");
+            });
+            final String masked = mask.maskText(text);
+            SLURM.rejectIf(
+                    experiment.has(SLURM) && !masked.equals(text),
+                    "would store the secret of " + masked + " in the run folder: put that option in a file of your own,"
+                            + " and give -XX:VMOptionsFile=FILE instead");
+        }
+    }
+
     private static void checkVariants(final Experiment experiment) {
         final PlannedVariant shared = experiment.sharedVariant();
         final List<PlannedVariant> declared = experiment.declaredVariants();
@@ -125,7 +154,7 @@ public final class ExperimentValidation {
         for (final String option : shared.jvmArgs()) {
             if (experiment.variants().stream()
                     .noneMatch(variant -> variant.jvmArgs().contains(option))) {
-                throw new ExperimentException(JVM_ARGS.name(), option + " has no effect: every variant replaces it");
+                throw new ExperimentException(JVM_ARGS.name(), SecretOptions.printable(option) + " has no effect: every variant replaces it");
             }
         }
     }

@@ -9,6 +9,8 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PLUGIN;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WARMUP;
 
+import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.core.error.TransportException;
 import java.nio.file.Path;
@@ -130,6 +132,11 @@ public final class ExperimentYaml {
 
     /** Returns the file that {@link #read} turns into the same experiment. It does not name a jar. */
     public static String write(final Experiment experiment) {
+        return write(experiment, UnaryOperator.identity());
+    }
+
+    /** The same, with a function that replaces each text before it is quoted. */
+    public static String write(final Experiment experiment, final UnaryOperator<String> replacement) {
         final Map<String, Object> document = new LinkedHashMap<>();
         for (final ExperimentKey<?> key : ExperimentKeys.ofCommand(experiment.kind())) {
             if (experiment.has(key) && !key.equals(HEADER)) {
@@ -148,7 +155,7 @@ public final class ExperimentYaml {
         options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
         options.setIndicatorIndent(2);
         options.setIndentWithIndicator(true);
-        return new Yaml(options).dump(withoutEmpty(document));
+        return new Yaml(options).dump(withoutEmpty(document, replacement));
     }
 
     private static <T> Object format(final Experiment experiment, final ExperimentKey<T> key) {
@@ -165,16 +172,23 @@ public final class ExperimentYaml {
         return fields;
     }
 
-    private static Map<Object, Object> withoutEmpty(final Map<?, ?> map) {
+    private static Map<Object, Object> withoutEmpty(final Map<?, ?> map, final UnaryOperator<String> replacement) {
         final Map<Object, Object> filtered = new LinkedHashMap<>();
         map.forEach((key, value) -> {
             if (value instanceof Map<?, ?> nested) {
-                filtered.put(key, withoutEmpty(nested));
+                filtered.put(key, withoutEmpty(nested, replacement));
             } else if (value != null && !List.of("", false, List.of()).contains(value)) {
-                // Copy the list, because SnakeYAML writes an alias for an object that occurs twice.
-                filtered.put(key, value instanceof List<?> list ? new ArrayList<>(list) : value);
+                filtered.put(key, replaced(value, replacement));
             }
         });
         return filtered;
+    }
+
+    /** Always copies a list, because SnakeYAML writes an alias for an object that occurs twice. */
+    private static Object replaced(final Object value, final UnaryOperator<String> replacement) {
+        if (value instanceof List<?> list) {
+            return list.stream().map(element -> replaced(element, replacement)).collect(Collectors.toCollection(ArrayList::new));
+        }
+        return value instanceof String text ? replacement.apply(text) : value;
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.hosts;
 
+import io.fizeau.transports.link.EnvironmentOptions;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.runfolder.GitIgnore;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
@@ -74,6 +75,9 @@ public record SlurmJob(
                 #SBATCH --output=%s
                 %sset -euo pipefail
 
+                # Every JVM echoes the options of its environment, which can have passwords, and the log is in the run folder.
+                exec > >(trap '' INT TERM; grep -a -v --line-buffered -E 'Picked up (%s): ') 2>&1
+
                 part=$((${1:-0} + ${SLURM_ARRAY_TASK_ID:-0}))
 
                 # After a requeue, discard the results of the previous attempt.
@@ -92,6 +96,7 @@ public record SlurmJob(
                 nodes,
                 directiveValue(folder.toString().replace("%", "%%") + "/logs/%A-%a.txt"),
                 sbatchOptions.stream().map(SlurmJob::directive).collect(Collectors.joining()),
+                String.join("|", EnvironmentOptions.VARIABLES),
                 ShellCommand.quoted(folder.toString()),
                 ShellCommand.quoted(home + "/fizeau"),
                 command,

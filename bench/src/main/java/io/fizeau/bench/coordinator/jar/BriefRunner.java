@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.bench.common.settings.JvmExit;
 import io.fizeau.bench.agent.BriefRunMain;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.common.settings.ClassLoadLog;
@@ -87,7 +88,7 @@ final class BriefRunner {
         return read(
                 ClassLoadLog.read(jvmDirectory, process.pid()).loadedClasses(),
                 directories,
-                hasExited ? "exit status " + process.exitValue() : "timeout");
+                hasExited ? JvmExit.describe(process.exitValue(), JvmExit.fatalError(TemporaryWorkspace.lines(AgentWorkspace.log(jvmDirectory))).stream().toList()) : "timeout");
     }
 
     /** Waits while each benchmark ends within its timeout. */

@@ -94,11 +94,10 @@ final class JarProcess implements ForkProcess {
             final String reason = log.hasForkExited()
                     ? log.exitReason()
                     : firstLine(ForkFile.FAILURE)
-                            .orElseGet(() -> JmhLog.exitReason(
-                                    process.isAlive() ? "unknown" : Integer.toString(process.exitValue()), output));
+                            .orElseGet(() -> process.isAlive() ? "the fork's JVM did not end" : JmhLog.exitReason(process.exitValue(), output));
             return failure.withResult(
                     null,
-                    fork.variant().tree().map(tree -> tree.explain(reason)).orElse(reason));
+                    folder.redaction().maskOutput(fork.variant().tree().map(tree -> tree.explain(reason)).orElse(reason)));
         }
         try {
             final Properties warmUp =

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.coordinator.runfolder.Redaction;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.DocumentTable;
@@ -56,7 +57,7 @@ final class JmhResultTable {
     }
 
     /** Returns a table for each benchmark of JMH's results, which must not be empty. */
-    static List<String> lines(final List<JmhRowResult> results, final JmhCommandLine commandLine) throws IOException {
+    static List<String> lines(final List<JmhRowResult> results, final JmhCommandLine commandLine, final Redaction redaction) throws IOException {
         final Path file = Files.createTempFile("fizeau-jmh", ".json");
         try {
             final List<String> lines = new ArrayList<>();
@@ -65,7 +66,7 @@ final class JmhResultTable {
                         .filter(row -> row.result().getParams().getMode() == mode)
                         .toList();
                 if (!ofMode.isEmpty()) {
-                    JmhRowResult.write(ofMode, ResultFormatType.JSON, file);
+                    JmhRowResult.write(ofMode, ResultFormatType.JSON, file, redaction);
                     lines.addAll(lines(RunReader.read(file), commandLine));
                 }
             }

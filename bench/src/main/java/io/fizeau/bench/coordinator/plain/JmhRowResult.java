@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.coordinator.runfolder.Redaction;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,19 +21,21 @@ record JmhRowResult(RunResult result, List<ReportedFork> reports) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Replaces a result file. In JSON, each entry also gets its reports, on which the row's validity depends. */
-    static void write(final List<JmhRowResult> rows, final ResultFormatType format, final Path file)
+    static void write(final List<JmhRowResult> rows, final ResultFormatType format, final Path file, final Redaction redaction)
             throws IOException {
         final ByteArrayOutputStream text = new ByteArrayOutputStream();
         ResultFormatFactory.getInstance(format, new PrintStream(text, true, StandardCharsets.UTF_8))
                 .writeOut(rows.stream().map(JmhRowResult::result).toList());
-        byte[] content = text.toByteArray();
+        final byte[] content;
         if (format == ResultFormatType.JSON) {
-            final JsonNode entries = JSON.readTree(content);
+            final JsonNode entries = JSON.readTree(text.toByteArray());
             for (int i = 0; i < rows.size(); i++) {
                 ((ObjectNode) entries.get(i))
                         .set(ReportedFork.FIELD, JSON.valueToTree(rows.get(i).reports()));
             }
-            content = JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(entries);
+            content = redaction.redactJson(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(entries)).getBytes(StandardCharsets.UTF_8);
+        } else {
+            content = redaction.redactText(text.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
         }
         Files.write(file, content);
     }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.plain;
 
+import io.fizeau.bench.coordinator.runfolder.Redaction;
 import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.results.document.NumberFormats;
 import java.io.IOException;
@@ -28,13 +29,21 @@ record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows, Optional<RunLink> l
 
     /** Returns the number of failed rows. */
     int run(final PrintStream out, final PrintStream err) throws IOException, RunnerException {
+        final Redaction redaction = Redaction.ofSecrets(rows.stream()
+                .flatMap(row -> row.options().getJvmArgs().orElse(List.of()).stream())
+                .toList());
         if (!commandLine.options().getOutput().hasValue()) {
-            return runTo(out, err);
+            return runTo(filter(out, redaction), filter(err, redaction), redaction);
         }
         try (PrintStream file =
                 new PrintStream(commandLine.options().getOutput().get(), StandardCharsets.UTF_8)) {
-            return runTo(file, err);
+            return runTo(filter(file, redaction), filter(err, redaction), redaction);
         }
+    }
+
+    /** The result need not be closed, because all output ends with a line break. */
+    private static PrintStream filter(final PrintStream target, final Redaction redaction) {
+        return new PrintStream(redaction.filter(target), true, StandardCharsets.UTF_8);
     }
 
     /** Returns the line that announces the run. */
@@ -46,7 +55,7 @@ record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows, Optional<RunLink> l
                         : time.toMinutes() + " min.");
     }
 
-    private int runTo(final PrintStream out, final PrintStream err) throws IOException, RunnerException {
+    private int runTo(final PrintStream out, final PrintStream err, final Redaction redaction) throws IOException, RunnerException {
         final Options options = commandLine.options();
         final VerboseMode verbosity = options.verbosity().orElse(Defaults.VERBOSITY);
         final FilteredJmhFormat jmhFormat =
@@ -75,7 +84,7 @@ record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows, Optional<RunLink> l
                         .run()) {
                     results.add(new JmhRowResult(row.withPlannedParams(result), reports.of(result)));
                     if (file.isPresent()) {
-                        JmhRowResult.write(results, format, Path.of(file.get()));
+                        JmhRowResult.write(results, format, Path.of(file.get()), redaction);
                     }
                 }
             }
@@ -85,7 +94,7 @@ record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows, Optional<RunLink> l
                 jmhFormat.printSummary(
                         results.stream().map(JmhRowResult::result).toList());
             }
-            JmhResultTable.lines(results, commandLine).forEach(out::println);
+            JmhResultTable.lines(results, commandLine, redaction).forEach(out::println);
             file.ifPresent(name -> err.println("All results are in " + name + '.'));
         }
         return rows.size() - results.size();

@@ -189,7 +189,7 @@ public final class Pipeline {
             final GracefulShutdown shutdown) {
         try (Testbed testbed = source.open(plan);
                 ProgressListener progress = display.get();
-                RepeatedLineFilter ignored = new RepeatedLineFilter(printedLines)) {
+                RepeatedLineFilter ignored = new RepeatedLineFilter(printedLines, RunRedaction.of(plan)::maskOutput)) {
             final RunMetadata metadata = testbed.collectMetadata(progress, shutdown);
             if (shutdown.isRequested()) {
                 return Optional.empty();
@@ -285,7 +285,8 @@ public final class Pipeline {
     /** Hands a plan to other hosts or to Slurm. */
     private int dispatch(final Plan plan, final BenchmarkSource source, final List<PreparedVariant> variants) {
         final Experiment experiment = source.repeatable(plan);
-        final String storedYaml = RunRedaction.of(plan).redactText(storedYaml(experiment));
+        final Redaction redaction = RunRedaction.of(plan);
+        final String storedYaml = redaction.redactText(storedYaml(experiment, redaction));
         if (!experiment.has(SLURM)) {
             return source.runOnHosts(plan, storedYaml);
         }
@@ -316,7 +317,7 @@ public final class Pipeline {
         final Optional<Path> file = context.dispatch().storedExperiment();
         try {
             folder.writeExperiment(
-                    file.isPresent() ? Files.readString(file.get()) : storedYaml(source.repeatable(plan)));
+                    file.isPresent() ? Files.readString(file.get()) : storedYaml(source.repeatable(plan), folder.redaction()));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read " + file.orElseThrow() + ": " + e.getMessage(), e);
         }
@@ -329,11 +330,11 @@ public final class Pipeline {
         return folder;
     }
 
-    private static String storedYaml(final Experiment experiment) {
+    private static String storedYaml(final Experiment experiment, final Redaction redaction) {
         final String jar = experiment.jar().map(file -> file.toAbsolute() + " ").orElse("");
         return "# Repeat this run with: fizeau " + experiment.kind().command() + ' ' + jar + RunFolder.EXPERIMENT_FILE
                 + '\n'
-                + ExperimentYaml.write(experiment.get(REDACT) ? RunRedaction.withoutFileNames(experiment) : experiment);
+                + ExperimentYaml.write(experiment.get(REDACT) ? RunRedaction.withoutFileNames(experiment) : experiment, redaction::maskValues);
     }
 
     private record MeasuredRun(RunFolder folder, RunOutcome outcome) {}

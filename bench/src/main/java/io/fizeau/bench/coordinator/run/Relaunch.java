@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.run;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
 
+import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.plan.Plan;
@@ -92,7 +93,8 @@ public final class Relaunch {
             final String classPath, final List<String> main, final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(BenchProperties.read().javaHome().resolve("bin/java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        // The child inherits the variables. On its command line, other users could read their values.
+        command.addAll(EnvironmentOptions.read().removeFrom(ManagementFactory.getRuntimeMXBean().getInputArguments()));
         command.addAll(List.of("-cp", classPath));
         command.addAll(main);
         command.addAll(arguments);

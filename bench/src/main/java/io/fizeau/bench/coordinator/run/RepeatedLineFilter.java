@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.run;
 
+import java.util.function.UnaryOperator;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
@@ -9,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Filters {@code System.out} and {@code System.err} while it is open, so that each line appears once. JMH copies the output of every
+ * Filters {@code System.out} and {@code System.err} while it is open, so that each line appears once, and without secrets. JMH copies the output of every
  * fork to these streams, on one thread per fork, and has no API to redirect it.
  * Code that obtained a stream earlier bypasses the filter. Thread-safe.
  */
@@ -22,14 +23,17 @@ final class RepeatedLineFilter implements AutoCloseable {
     private final LineStream out = new LineStream(originalOut);
     private final LineStream err = new LineStream(originalErr);
     private final Set<String> printedLines;
+    private final UnaryOperator<String> mask;
 
     /**
      * Replaces both streams.
      *
      * @param printedLines a thread-safe set that the filters of one command share.
+     * @param mask removes the secrets from a line.
      */
-    RepeatedLineFilter(final Set<String> printedLines) {
+    RepeatedLineFilter(final Set<String> printedLines, final UnaryOperator<String> mask) {
         this.printedLines = printedLines;
+        this.mask = mask;
         System.setOut(new PrintStream(out, false, Charset.defaultCharset()));
         System.setErr(new PrintStream(err, false, Charset.defaultCharset()));
     }
@@ -81,7 +85,10 @@ final class RepeatedLineFilter implements AutoCloseable {
             }
             final String key = heading + text;
             if (printedLines.size() < MAX_REMEMBERED_LINES ? printedLines.add(key) : !printedLines.contains(key)) {
-                target.writeBytes(text.getBytes(StandardCharsets.ISO_8859_1));
+                final byte[] original = text.getBytes(StandardCharsets.ISO_8859_1);
+                final String decoded = new String(original, Charset.defaultCharset());
+                final String masked = mask.apply(decoded);
+                target.writeBytes(masked.equals(decoded) ? original : masked.getBytes(Charset.defaultCharset()));
                 target.flush();
             }
         }

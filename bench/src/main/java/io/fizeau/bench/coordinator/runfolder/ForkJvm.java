@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.runfolder;
 
+import io.fizeau.transports.link.EnvironmentOptions;
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.JvmOptions;
@@ -89,10 +91,10 @@ public final class ForkJvm {
             finalFlags(jvmCommand, directory, false).forEach((name, flag) -> {
                 if (flag.isFromCommandLine()
                         && !flag.value().equals(flags.getOrDefault(name, flag).value())) {
-                    throw overridden(name + '=' + flag.value());
+                    throw overridden(name + '=' + SecretOptions.printableFlag(name, flag.value()));
                 }
             });
-            for (final String word : JvmOptions.split(overridingOptions)) {
+            for (final String word : EnvironmentOptions.parse(List.of(overridingOptions)).options()) {
                 for (final String option : options) {
                     if (!option.equals(word) && JvmOptions.setting(option).equals(JvmOptions.setting(word))) {
                         throw overridden(option);
@@ -121,8 +123,8 @@ public final class ForkJvm {
     }
 
     private static TransportException overridden(final String setting) {
-        return TransportException.badRequest(OVERRIDING_VARIABLE + "='" + System.getenv(OVERRIDING_VARIABLE)
-                + "' overrides " + setting + " of client and server: unset it, and use --jvm-args");
+        return TransportException.badRequest(OVERRIDING_VARIABLE + "='" + SecretOptions.printableVariable(System.getenv(OVERRIDING_VARIABLE))
+                + "' overrides " + SecretOptions.printable(setting) + " of client and server: unset it, and use --jvm-args");
     }
 
     private static Map<String, FinalFlag> finalFlags(
@@ -225,11 +227,12 @@ public final class ForkJvm {
     static void addFlags(final Map<String, String> metadata, final List<String> lines) {
         final List<String> fromEnvironment = new ArrayList<>();
         parseFlags(lines).forEach((name, flag) -> {
+            final String value = SecretOptions.printableFlag(name, flag.value());
             if (ALWAYS_RECORDED_FLAGS.contains(name) || !flag.origin().startsWith("default")) {
-                metadata.put("flag." + name, flag.value());
+                metadata.put("flag." + name, value);
             }
             if (flag.origin().startsWith("environment")) {
-                fromEnvironment.add(name + '=' + flag.value());
+                fromEnvironment.add(name + '=' + value);
             }
         });
         if (!fromEnvironment.isEmpty()) {

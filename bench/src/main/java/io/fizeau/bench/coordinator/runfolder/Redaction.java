@@ -1,5 +1,11 @@
 package io.fizeau.bench.coordinator.runfolder;
 
+import java.util.stream.Collectors;
+import io.fizeau.results.run.JvmDescription;
+import io.fizeau.results.run.Notes;
+import io.fizeau.core.process.OutputQuote;
+import io.fizeau.transports.link.EnvironmentOptions;
+import io.fizeau.bench.common.settings.OptionMask;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,15 +32,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Removes identifying data from a run folder: host names, user names, the paths of the home and working directories,
+ * Decides what a run stores of a text. Every run masks the values of JVM options that an {@link OptionMask} selects.
+ * With {@code --redact}, it also removes host names, user names, the paths of the home and working directories,
  * container IDs, and the init arguments on the kernel command line. Names match only as whole words. In JSON, only
- * string values change; keys, numbers and the identifiers that {@code results} relies on do not. Immutable and
- * thread-safe.
+ * string values change; keys, numbers and the identifiers that {@code results} relies on do not. Thread-safe.
  */
 public final class Redaction {
-    /** A redaction that leaves all input unchanged. */
-    public static final Redaction NONE = new Redaction(List.of(), List.of());
-
     private static final String HOST = "<host>";
     private static final String USER = "<user>";
     private static final String HOME = "~";
@@ -87,25 +90,56 @@ public final class Redaction {
             new Replacement(Pattern.compile("(?<=[?&]address=)[^&\\s]+(?=:\\d)"), HOST);
 
     /** A server can print its arguments and requests in any form. */
-    private static final Replacement PROCESS_OUTPUT =
-            new Replacement(Pattern.compile("(?<=\\[process] |its output ends with: ).*"), "<output>");
+    private static final Replacement PROCESS_OUTPUT = new Replacement(
+            Pattern.compile(Stream.of(OutputQuote.values()).map(OutputQuote::outputRegex).collect(Collectors.joining("|"))),
+            "<output>");
+
+    /** The JSON field whose elements are JVM options. */
+    private static final String OPTIONS_FIELD = "jvmArgs";
+
+    /** The JSON fields with JVM options that are joined by spaces. */
+    private static final Set<String> OPTION_LIST_FIELDS = Set.of(
+            JvmDescription.ARGUMENTS_KEY,
+            JvmDescription.OPTIONS_KEY,
+            Notes.JVM_ARGS.client().name(),
+            Notes.JVM_ARGS.server().name());
+
+    /** The JSON fields that can quote a program. Only people read them, so a secret that equals a word does no harm. */
+    private static final Set<String> OUTPUT_FIELDS = Set.of("reason", "incompleteReason", "failure", "text");
 
     private static final JsonMapper JSON = JsonMapper.builder()
             // Preserves every digit that JMH wrote.
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .build();
 
+    private final List<Replacement> phraseReplacements;
+    private final OptionMask mask;
     private final List<Replacement> pathReplacements;
-    private final List<Replacement> allReplacements;
+    private final List<Replacement> nameReplacements;
 
-    private Redaction(final List<Replacement> pathReplacements, final List<Replacement> nameReplacements) {
+    private Redaction(
+            final List<Replacement> phraseReplacements,
+            final OptionMask mask,
+            final List<Replacement> pathReplacements,
+            final List<Replacement> nameReplacements) {
+        this.phraseReplacements = phraseReplacements;
+        this.mask = mask;
         this.pathReplacements = pathReplacements;
-        this.allReplacements = new ArrayList<>(pathReplacements);
-        allReplacements.addAll(nameReplacements);
+        this.nameReplacements = nameReplacements;
     }
 
     /**
-     * Creates a redaction.
+     * Returns the redaction of a run without {@code --redact}.
+     *
+     * @param jvmOptions the JVM options that the user gave.
+     */
+    public static Redaction ofSecrets(final List<String> jvmOptions) {
+        return new Redaction(
+                List.of(), new OptionMask(jvmOptions, EnvironmentOptions.read(), false), List.of(), List.of());
+    }
+
+    /**
+     * Creates a redaction that also removes names and paths.
      *
      * @param hostNames the names of all hosts; empty ones and {@code localhost} are ignored.
      * @param users the accounts on all hosts.
@@ -132,24 +166,25 @@ public final class Redaction {
                 nameReplacements.add(Replacement.ofWord(user.name(), USER));
             }
         }
-        return new Redaction(pathReplacements, nameReplacements);
+        return new Redaction(List.of(), ofSecrets(List.of()).mask, pathReplacements, nameReplacements);
     }
 
-    /** Returns a copy that first replaces the given texts, even within words, and omits the output of managed processes. */
-    Redaction withPhrases(final Map<String, String> substitutes) {
-        final Redaction copy = new Redaction(
-                pathReplacements, allReplacements.subList(pathReplacements.size(), allReplacements.size()));
-        copy.allReplacements.addAll(
-                0,
+    /**
+     * Returns a copy that first replaces the given texts, even within words. It also omits the output of managed
+     * processes, and the values of all properties and agents.
+     */
+    Redaction withPhrases(final Map<String, String> substitutes, final List<String> jvmOptions) {
+        return new Redaction(
                 substitutes.entrySet().stream()
                         .sorted(Comparator.comparingInt(
                                 phrase -> -phrase.getKey().length()))
                         .map(phrase -> new Replacement(
                                 Pattern.compile(phrase.getKey(), Pattern.LITERAL),
                                 Matcher.quoteReplacement(phrase.getValue())))
-                        .toList());
-        copy.allReplacements.add(PROCESS_OUTPUT);
-        return copy;
+                        .toList(),
+                new OptionMask(jvmOptions, EnvironmentOptions.read(), true),
+                pathReplacements,
+                Stream.concat(nameReplacements.stream(), Stream.of(PROCESS_OUTPUT)).toList());
     }
 
     private static void addPathReplacement(
@@ -163,27 +198,43 @@ public final class Redaction {
         }
     }
 
-    /** Returns plain text with all names and paths redacted. */
+    /** Returns plain text with all values, names and paths redacted. */
     public String redactText(final String text) {
-        return apply(allReplacements, text);
+        return redactNames(maskValues(text));
     }
 
-    /**
-     * Returns a JSON document with all names and paths redacted. The document is reformatted, unless this redaction has
-     * no replacements.
-     */
-    String redactJson(final String document) {
-        if (allReplacements.isEmpty()) {
+    /** Masks only the values, for a text that is about to be quoted or escaped, which would hide them. */
+    public String maskValues(final String text) {
+        return mask.maskText(apply(phraseReplacements, text));
+    }
+
+    /** Masks only the values in what a program has printed or thrown, including exact copies of secrets. */
+    public String maskOutput(final String output) {
+        return mask.maskOutput(apply(phraseReplacements, output));
+    }
+
+    private String redactNames(final String text) {
+        return apply(nameReplacements, apply(pathReplacements, text));
+    }
+
+    /** Returns whether this redaction removes names and paths, or only values. */
+    private boolean removesNames() {
+        return !nameReplacements.isEmpty();
+    }
+
+    /** Returns a JSON document with all values, names and paths redacted. It may be reformatted. */
+    public String redactJson(final String document) {
+        if (!removesNames() && !mask.mayChange(document)) {
             return document;
         }
         try {
             // Arrays are JMH results, which only programs read. Other documents are pretty-printed.
             final ObjectWriter writer =
-                    document.startsWith("[") ? JSON.writer() : JSON.writerWithDefaultPrettyPrinter();
+                    document.startsWith("[{") ? JSON.writer() : JSON.writerWithDefaultPrettyPrinter();
             final JsonNode root = redact("", JSON.readTree(document));
             if (root instanceof ObjectNode object && root.path("name").isTextual()) {
                 // At the top level this is a host's name, not an identifier.
-                object.put("name", redactText(root.path("name").asText()));
+                object.put("name", redactNames(root.path("name").asText()));
             }
             return writer.writeValueAsString(root) + '\n';
         } catch (final JsonProcessingException e) {
@@ -191,9 +242,9 @@ public final class Redaction {
         }
     }
 
-    /** Returns a stream that redacts plain text line by line and writes it to the target. */
+    /** Returns a stream that redacts the output of programs line by line, and writes it to the target. */
     public OutputStream filter(final OutputStream target) {
-        return allReplacements.isEmpty() ? target : new RedactingOutputStream(target);
+        return new RedactingOutputStream(target);
     }
 
     private JsonNode redact(final String field, final JsonNode node) {
@@ -206,19 +257,33 @@ public final class Redaction {
                 array.set(i, redact(field, array.get(i)));
             }
         } else if (node.isTextual()) {
-            final String value = IDENTIFIER_FIELDS.contains(field)
-                    ? redactIdentifier(node.textValue())
-                    : redactText(node.textValue());
-            final Replacement hostReplacement = HOST_FIELD_REPLACEMENTS.get(field);
+            final String masked = maskField(field, node.textValue());
+            final String value = IDENTIFIER_FIELDS.contains(field) ? redactIdentifier(masked) : redactNames(masked);
+            final Replacement hostReplacement = removesNames() ? HOST_FIELD_REPLACEMENTS.get(field) : null;
             return TextNode.valueOf(hostReplacement == null ? value : apply(List.of(hostReplacement), value));
         }
         return node;
     }
 
+    private String maskField(final String field, final String value) {
+        if (field.equals(OPTIONS_FIELD)) {
+            return mask.maskOption(value);
+        } else if (OPTION_LIST_FIELDS.contains(field)) {
+            return mask.maskList(value);
+        } else if (IDENTIFIER_FIELDS.contains(field)) {
+            return value.substring(0, optionsIndex(value)) + maskValues(value.substring(optionsIndex(value)));
+        }
+        return OUTPUT_FIELDS.contains(field) ? maskOutput(value) : maskValues(value);
+    }
+
+    private static int optionsIndex(final String spec) {
+        return spec.contains("?") ? spec.indexOf('?') : spec.length();
+    }
+
     /** Keeps the name in a spec string, but not its options, which may have a command or an address. */
     private String redactIdentifier(final String value) {
-        final int options = value.contains("?") ? value.indexOf('?') : value.length();
-        return apply(pathReplacements, value.substring(0, options)) + redactText(value.substring(options));
+        final int options = optionsIndex(value);
+        return apply(pathReplacements, value.substring(0, options)) + redactNames(value.substring(options));
     }
 
     private static String apply(final List<Replacement> replacements, final String text) {
@@ -263,7 +328,10 @@ public final class Redaction {
         }
 
         private void writeLine() throws IOException {
-            out.write(redactText(line.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
+            final String text = line.toString(StandardCharsets.UTF_8);
+            final String redacted = redactNames(maskOutput(text));
+            // A program's charset is unknown, so a line without changes keeps its bytes.
+            out.write(redacted.equals(text) ? line.toByteArray() : redacted.getBytes(StandardCharsets.UTF_8));
             line.reset();
         }
     }

@@ -101,14 +101,14 @@ public final class RunFolder {
     }
 
     /**
-     * Creates an empty run folder without redaction.
+     * Creates an empty run folder that omits only secrets.
      *
      * @param runsDirectory the parent directory; created if it is missing.
      * @param label a label that passed {@link OptionValues#validateLabel}.
      * @throws TransportException if {@link #checkWritable} fails.
      */
     public static RunFolder create(final Path runsDirectory, final Instant startedAt, final String label) {
-        return create(runsDirectory, startedAt, label, Redaction.NONE);
+        return create(runsDirectory, startedAt, label, Redaction.ofSecrets(List.of()));
     }
 
     /**
@@ -284,14 +284,15 @@ public final class RunFolder {
      * @param index the fork's position in execution order.
      */
     public void redactHistograms(final int index) {
-        if (redaction == Redaction.NONE) {
-            return;
-        }
         try {
             for (final Path file : histogramFiles(index)) {
-                final List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8).stream()
+                final List<String> original = Files.readAllLines(file, StandardCharsets.UTF_8);
+                final List<String> lines = original.stream()
                         .map(line -> line.startsWith("#") ? redaction.redactText(line) : line)
                         .toList();
+                if (lines.equals(original)) {
+                    continue;
+                }
                 try {
                     writeAtomically(path.relativize(file).toString(), String.join("\n", lines) + '\n');
                 } catch (final UncheckedIOException e) {

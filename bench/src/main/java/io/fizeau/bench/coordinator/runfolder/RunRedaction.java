@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What {@code --redact} removes from a run folder. Stateless. */
+/** What a run folder omits, by default and with {@code --redact}. Stateless. */
 public final class RunRedaction {
     private static final String REDACTED = "<file>";
 
@@ -31,8 +31,11 @@ public final class RunRedaction {
 
     /** Returns the redaction that a plan selects. */
     public static Redaction of(final Plan plan) {
+        final List<String> jvmOptions = plan.experiment().variants().stream()
+                .flatMap(variant -> variant.jvmArgs().stream())
+                .toList();
         if (!plan.experiment().get(REDACT)) {
-            return Redaction.NONE;
+            return Redaction.ofSecrets(jvmOptions);
         }
         final List<String> names = new ArrayList<>(List.of(
                 HostManifest.read().getOrDefault("hostName", ""),
@@ -42,7 +45,7 @@ public final class RunRedaction {
         return of(names, plan.server(), plan.host().serverManifest(), UserIdentity.read())
                 .withPhrases(serverPhrases(plan.rows().transports().stream()
                         .map(ConfiguredTransport::spec)
-                        .toList()));
+                        .toList()), jvmOptions);
     }
 
     /**

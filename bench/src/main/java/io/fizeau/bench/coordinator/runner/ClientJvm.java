@@ -142,7 +142,7 @@ final class ClientJvm implements AutoCloseable {
         } catch (final IOException e) {
             lastLines.add("its output cannot be read: " + e.getMessage());
         }
-        blockEnds.add(JmhLog.exitReason(Integer.toString(process.onExit().join().exitValue()), List.copyOf(lastLines)));
+        blockEnds.add(JmhLog.exitReason(process.onExit().join().exitValue(), List.copyOf(lastLines)));
     }
 
     @Override

@@ -301,7 +301,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
             }
             return new ForkOutcome(
                     result,
-                    result == null ? failure : "",
+                    result == null ? folder.redaction().maskOutput(failure) : "",
                     report.notes(),
                     report.findings(),
                     notes.serverMetadata(),

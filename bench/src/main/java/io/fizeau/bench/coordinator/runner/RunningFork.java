@@ -94,7 +94,7 @@ final class RunningFork implements ForkProcess {
             result = new Runner(options, outputFormat(logResults)).runSingle();
         } catch (final RunnerException | RuntimeException | Error e) {
             final String reason = reason(e);
-            failure = reason.startsWith(JVM_EXIT_MESSAGE) ? log.exitReason() : reason;
+            failure = reason.startsWith(JVM_EXIT_MESSAGE) && log.hasForkExited() ? log.exitReason() : reason;
         } finally {
             launched.complete(true);
             exited.complete(true);
@@ -180,9 +180,9 @@ final class RunningFork implements ForkProcess {
                 queue.addAll(List.of(next.getSuppressed()));
             }
         }
-        // The message of a linkage error is only the name of the missing member.
+        // The message of such an error is only the name of the missing member or the exhausted memory.
         final String message = rootCause.getMessage();
-        return oneLine(message == null || rootCause instanceof LinkageError ? rootCause.toString() : message);
+        return oneLine(message == null || rootCause instanceof LinkageError || rootCause instanceof VirtualMachineError ? rootCause.toString() : message);
     }
 
     private static String oneLine(final String text) {

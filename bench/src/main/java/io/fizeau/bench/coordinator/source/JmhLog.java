@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.source;
 
+import java.util.OptionalInt;
+import io.fizeau.bench.common.settings.JvmExit;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import java.io.BufferedOutputStream;
@@ -22,7 +24,8 @@ public final class JmhLog extends PrintStream {
     private static final int LOG_BUFFER_BYTES = 256 << 10;
 
     private volatile boolean isTimedOut; // Set by print.
-    private String exitStatus = ""; // Set by println.
+    private OptionalInt exitStatus = OptionalInt.empty(); // Set by println, as is isQuotingFork.
+    private boolean isQuotingFork;
     private final List<String> outputAfterExit = new ArrayList<>();
 
     JmhLog(final OutputStream target, final boolean autoFlush) {
@@ -42,40 +45,24 @@ public final class JmhLog extends PrintStream {
             return;
         }
         if (line.startsWith("<forked VM failed with exit code ")) {
-            exitStatus = line.replaceAll("\\D+", "");
-        } else if (!exitStatus.isEmpty()
-                && !line.startsWith("<")
-                && !line.startsWith("Benchmark had encountered error")) {
+            exitStatus = OptionalInt.of(Integer.parseInt(line.replaceAll("[^-\\d]+", "")));
+            isQuotingFork = true;
+        } else if (line.equals("</stderr>")) {
+            isQuotingFork = false;
+        } else if (isQuotingFork && !line.startsWith("<")) {
             // After the exit code, JMH prints the last lines of the fork's standard output and standard error.
             outputAfterExit.add(line);
         }
     }
 
-    /**
-     * Returns why the JVM failed to start or crashed: the first error line and the next line, which names the cause.
-     */
+    /** Returns why the fork's JVM failed to start, crashed or was killed. Requires {@link #hasForkExited}. */
     public String exitReason() {
-        return exitReason(exitStatus, outputAfterExit);
+        return exitReason(exitStatus.orElseThrow(), outputAfterExit);
     }
 
-    /** Returns that reason for any JVM, given its output. */
-    public static String exitReason(final String exitStatus, final List<String> output) {
-        final List<String> lastLines = output.stream()
-                .filter(BenchmarkJvm::isDiagnosticLine)
-                .map(String::strip)
-                .toList();
-        int firstErrorIndex = 0;
-        while (firstErrorIndex < lastLines.size()
-                && !lastLines.get(firstErrorIndex).matches("(?i).*\\berror\\b.*")) {
-            firstErrorIndex++;
-        }
-        final List<String> errorLines = firstErrorIndex < lastLines.size()
-                ? lastLines.subList(firstErrorIndex, Math.min(lastLines.size(), firstErrorIndex + 2))
-                : lastLines.subList(Math.max(0, lastLines.size() - 1), lastLines.size());
-        return "the fork's JVM ended with exit status " + exitStatus + ": "
-                + (errorLines.isEmpty()
-                        ? "no output"
-                        : String.join(": ", errorLines) + BenchmarkJvm.describeEnvironmentOptions());
+    /** Returns that reason for any fork, given its output. */
+    public static String exitReason(final int exitStatus, final List<String> output) {
+        return "the fork's JVM ended with " + JvmExit.describe(exitStatus, output);
     }
 
     /** Opens the log of a run for appending. */
@@ -93,7 +80,7 @@ public final class JmhLog extends PrintStream {
 
     /** Returns whether JMH reported that the fork's JVM exited without a result. */
     public boolean hasForkExited() {
-        return !exitStatus.isEmpty();
+        return exitStatus.isPresent();
     }
 
     /** Returns whether JMH interrupted an iteration at its timeout. */

@@ -35,7 +35,7 @@ class RepeatedLineFilterTest {
         PrintStream terminal = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         System.setErr(terminal);
         try {
-            RepeatedLineFilter filter = new RepeatedLineFilter(ConcurrentHashMap.newKeySet());
+            RepeatedLineFilter filter = new RepeatedLineFilter(ConcurrentHashMap.newKeySet(), line -> line);
             try (filter) {
                 forks.run();
             }

@@ -50,7 +50,7 @@ class RedactionTest {
         assertThat(json.replaceAll("\\s", ""))
                 .isEqualTo(
                         "{\"lab\":\"<host>\",\"transport\":\"tcp-nio?dir=~/x\",\"score\":0.1234567890123456789,\"n\":[\"x<host>\"]}");
-        assertThat(Redaction.NONE.redactJson("{ }")).isEqualTo("{ }");
+        assertThat(Redaction.ofSecrets(List.of()).redactJson("{ }")).isEqualTo("{ }");
     }
 
     @Test

@@ -145,8 +145,8 @@ class RunRecorderTest {
         List<String> plain = List.of("-Da=1", "-XX:+UseSerialGC", "-Xmx64m");
         List<String> own = List.of("-Da=1", "-XX:+UseParallelGC", "-Xmx32m", "-XX:+AlwaysPreTouch");
 
-        Run first = record(Redaction.NONE, List.of(plain, own));
-        Run second = record(Redaction.NONE, List.of(own, plain));
+        Run first = record(Redaction.ofSecrets(List.of()), List.of(plain, own));
+        Run second = record(Redaction.ofSecrets(List.of()), List.of(own, plain));
 
         assertThat(first.manifest().jvm())
                 .isEqualTo(second.manifest().jvm())

@@ -1,5 +1,6 @@
 package io.fizeau.studies.consensus;
 
+import io.fizeau.bench.common.settings.JvmExit;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import io.fizeau.transports.link.NamedJava;
 import java.io.BufferedReader;
@@ -252,7 +253,7 @@ final class NodeSupervisor implements AutoCloseable {
         isReady = false;
         unexplainedExits.add(
                 fatalError.isEmpty()
-                        ? "exit status " + exitStatus + (reportedError().isEmpty() ? "" : ", after: " + reportedError())
+                        ? JvmExit.status(exitStatus) + (reportedError().isEmpty() ? "" : ", after: " + reportedError())
                         : fatalError);
         fatalError = "";
         firstError = "";
