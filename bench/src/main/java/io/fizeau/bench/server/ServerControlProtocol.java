@@ -1,6 +1,5 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.core.process.OutputQuote;
 import io.fizeau.bench.common.counters.NamespaceCounters;
 import io.fizeau.bench.common.host.ChildProcessCpu;
 import io.fizeau.bench.common.host.HeapWarmUp;
@@ -12,6 +11,7 @@ import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.process.OutputQuote;
 import io.fizeau.results.run.Note;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import java.io.BufferedReader;

@@ -1,12 +1,11 @@
 package io.fizeau.bench.server;
 
-import io.fizeau.bench.common.settings.JvmExit;
 import io.fizeau.bench.common.counters.HostTraffic;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.pin.PinnedThreads;
 import io.fizeau.bench.common.profile.ProcessProfile;
-import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.JvmExit;
 import io.fizeau.bench.common.stall.Safepoints;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.JsonLine;
@@ -71,8 +70,9 @@ public final class ServerProcess implements BenchmarkServer {
         this.process = process;
         this.linkClient = linkClient;
         this.commandWriter = process.outputWriter(StandardCharsets.UTF_8);
-        this.readers = List.of(startReader("server-out", process.getInputStream(), this::onLine),
-        startReader("server-err", process.getErrorStream(), this::onErrorLine));
+        this.readers = List.of(
+                startReader("server-out", process.getInputStream(), this::onLine),
+                startReader("server-err", process.getErrorStream(), this::onErrorLine));
     }
 
     /**
@@ -389,7 +389,9 @@ public final class ServerProcess implements BenchmarkServer {
             return;
         }
         if (fatalError.isEmpty()) {
-            (line.startsWith(ServerControlProtocol.FATAL_ERROR) ? Optional.of(line.strip()) : JvmExit.fatalError(List.of(line)))
+            (line.startsWith(ServerControlProtocol.FATAL_ERROR)
+                            ? Optional.of(line.strip())
+                            : JvmExit.fatalError(List.of(line)))
                     .ifPresent(cause -> fatalError = cause);
         }
         if (JvmExit.mayBeCause(line)) {
@@ -397,7 +399,8 @@ public final class ServerProcess implements BenchmarkServer {
         }
     }
 
-    private static Thread startReader(final String name, final InputStream stream, final Consumer<String> lineConsumer) {
+    private static Thread startReader(
+            final String name, final InputStream stream, final Consumer<String> lineConsumer) {
         final Thread reader = PinnedThreads.newDaemon(name, () -> {
             try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
                 lines.lines().forEach(lineConsumer);

@@ -85,7 +85,8 @@ final class ProcessOutput {
                 .toList();
         return lines.isEmpty()
                 ? "it printed nothing"
-                : OutputQuote.END.of(String.join(" | ", lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size())));
+                : OutputQuote.END.of(String.join(
+                        " | ", lines.subList(Math.max(0, lines.size() - QUOTED_LINES), lines.size())));
     }
 
     private static String truncate(final String line) {

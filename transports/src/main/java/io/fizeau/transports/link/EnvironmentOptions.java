@@ -85,7 +85,8 @@ public record EnvironmentOptions(List<String> options) {
     private static String unescape(final String text) {
         return ESCAPE.matcher(text).replaceAll(escape -> {
             final String character = Objects.requireNonNullElse(escape.group(1), "");
-            return Matcher.quoteReplacement(character.matches("[nrtf]") ? escape.group().translateEscapes() : character);
+            return Matcher.quoteReplacement(
+                    character.matches("[nrtf]") ? escape.group().translateEscapes() : character);
         });
     }
 

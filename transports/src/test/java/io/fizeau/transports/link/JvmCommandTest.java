@@ -24,7 +24,8 @@ class JvmCommandTest {
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:CompileCommandFile=/tmp/jmh");
 
-        final JvmCommand command = new JvmCommand("/jdk", "a.jar", "", JvmCommand.sharedOptions(fork, new EnvironmentOptions(List.of())));
+        final JvmCommand command =
+                new JvmCommand("/jdk", "a.jar", "", JvmCommand.sharedOptions(fork, new EnvironmentOptions(List.of())));
 
         assertThat(command.options())
                 .containsExactly(
@@ -36,7 +37,8 @@ class JvmCommandTest {
     void shouldNotRepeatOptionsThatAChildInheritsFromTheEnvironment() {
         final List<String> arguments = List.of("-Xmx1g", "-Da=b c", "--add-modules=jdk.net", "-Xms1g", "-Xmx1g");
 
-        assertThat(JvmCommand.sharedOptions(arguments, EnvironmentOptions.parse(List.of("-Xmx1g -Da='b c'", "--add-modules jdk.net"))))
+        assertThat(JvmCommand.sharedOptions(
+                        arguments, EnvironmentOptions.parse(List.of("-Xmx1g -Da='b c'", "--add-modules jdk.net"))))
                 .containsExactly("-Xms1g", "-Xmx1g");
     }
 
@@ -46,7 +48,8 @@ class JvmCommandTest {
         arguments.addAll(NamedJava.forkOptions("/wrapper"));
         arguments.addAll(List.of("-Da=1", "-Xmx1g"));
 
-        assertThat(JvmCommand.sharedOptions(arguments, new EnvironmentOptions(List.of("-Da=1")))).containsExactly("-Da=1", "-Xmx1g");
+        assertThat(JvmCommand.sharedOptions(arguments, new EnvironmentOptions(List.of("-Da=1"))))
+                .containsExactly("-Da=1", "-Xmx1g");
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.fizeau.bench.common.host;
 
-import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.transports.link.EnvironmentOptions;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
 import java.util.Collections;
@@ -38,7 +38,9 @@ public final class JvmManifest {
         final RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
         final Map<String, String> metadata = new LinkedHashMap<>();
         metadata.put("executable", System.getProperty("java.home") + "/bin/java");
-        metadata.put("arguments", String.join(" ", SecretOptions.printable(runtime.getInputArguments(), EnvironmentOptions.read())));
+        metadata.put(
+                "arguments",
+                String.join(" ", SecretOptions.printable(runtime.getInputArguments(), EnvironmentOptions.read())));
         metadata.put("javaVersion", System.getProperty("java.version"));
         metadata.put("vmName", runtime.getVmName());
         metadata.put("vmVersion", runtime.getVmVersion());

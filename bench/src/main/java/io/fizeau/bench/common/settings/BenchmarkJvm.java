@@ -1,7 +1,7 @@
 package io.fizeau.bench.common.settings;
 
-import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.transports.link.JvmCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;

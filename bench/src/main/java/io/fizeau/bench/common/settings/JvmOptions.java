@@ -42,12 +42,13 @@ public final class JvmOptions {
         for (final String option : options) {
             if (!option.startsWith("-")) {
                 throw TransportException.badRequest(
-                        "'" + SecretOptions.printable('-' + option).substring(1) + "' is no JVM option: quote a value that contains a space");
+                        "'" + SecretOptions.printable('-' + option).substring(1)
+                                + "' is no JVM option: quote a value that contains a space");
             }
             final String earlier = optionsBySetting.put(setting(option), option);
             if (earlier != null && !earlier.equals(option)) {
-                throw TransportException.badRequest(
-                        "the JVM options " + SecretOptions.printable(earlier) + " and " + SecretOptions.printable(option) + " conflict: remove one");
+                throw TransportException.badRequest("the JVM options " + SecretOptions.printable(earlier) + " and "
+                        + SecretOptions.printable(option) + " conflict: remove one");
             }
         }
         return options;
@@ -74,7 +75,8 @@ public final class JvmOptions {
         final char openQuote = split(text, words);
         if (openQuote != 0) {
             throw TransportException.badRequest("the quote " + openQuote + " is not closed in: "
-                    + String.join(" ", words.stream().map(SecretOptions::printable).toList()));
+                    + String.join(
+                            " ", words.stream().map(SecretOptions::printable).toList()));
         }
         return words;
     }

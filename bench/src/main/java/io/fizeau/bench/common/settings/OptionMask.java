@@ -32,7 +32,8 @@ public final class OptionMask {
     private static final String JMH_OPTION_LIST = "# VM options: ";
 
     /** The rest of a shell word. A quote that is not closed belongs to the surrounding text. */
-    private static final Pattern WORD = Pattern.compile("(?:'[^'\\n]*'|\"(?:\\\\.|[^\"\\\\\\n])*+\"|\\\\.|[^\\s'\"]|['\"](?=\\w))*+");
+    private static final Pattern WORD =
+            Pattern.compile("(?:'[^'\\n]*'|\"(?:\\\\.|[^\"\\\\\\n])*+\"|\\\\.|[^\\s'\"]|['\"](?=\\w))*+");
 
     private static final Pattern LIST_ELEMENT = Pattern.compile(".*?(?= -[-DXa-z]|$)", Pattern.MULTILINE);
     private static final Pattern VALUE_END = Pattern.compile("['\"]?[,;:.)]?(?:\\s|$)");
@@ -43,8 +44,8 @@ public final class OptionMask {
     private final boolean masksAll;
     private final Set<String> environmentOptions;
     private final Map<String, List<String>> valuesByKey = new HashMap<>(); // guarded by this, as is secrets
-    private final Set<String> secrets = new TreeSet<>(
-            Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+    private final Set<String> secrets =
+            new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     /**
      * Creates a mask. It also finds options that it is not given, such as those of an annotation or another host.
@@ -65,7 +66,10 @@ public final class OptionMask {
     public synchronized boolean mayChange(final String document) {
         return !secrets.isEmpty()
                 || document.contains("%3d")
-                || SecretOptions.KEY.matcher(document).results().anyMatch(key -> !SecretOptions.isHarnessKey(key.group()));
+                || SecretOptions.KEY
+                        .matcher(document)
+                        .results()
+                        .anyMatch(key -> !SecretOptions.isHarnessKey(key.group()));
     }
 
     /** Masks one whole option. */
@@ -114,7 +118,9 @@ public final class OptionMask {
                 .replaceAll(echo ->
                         Matcher.quoteReplacement(echo.group(1) + SecretOptions.printableVariable(echo.group(2))));
         if (masked.contains("%3d")) {
-            masked = SPEC_VALUE.matcher(masked).replaceAll(value -> Matcher.quoteReplacement(maskEncoded(value.group())));
+            masked = SPEC_VALUE
+                    .matcher(masked)
+                    .replaceAll(value -> Matcher.quoteReplacement(maskEncoded(value.group())));
         }
         final StringBuilder result = new StringBuilder();
         final Matcher key = SecretOptions.KEY.matcher(masked);
@@ -150,7 +156,10 @@ public final class OptionMask {
         }
         final String known = valuesByKey.getOrDefault(key.group(), List.of()).stream()
                 .filter(value -> text.startsWith(value, start))
-                .filter(value -> VALUE_END.matcher(text).region(start + value.length(), text.length()).lookingAt())
+                .filter(value -> VALUE_END
+                        .matcher(text)
+                        .region(start + value.length(), text.length())
+                        .lookingAt())
                 .max(Comparator.comparingInt(String::length))
                 .orElse("");
         final Value parsed = isList ? listElement(text, start) : word(text, key);
@@ -173,8 +182,7 @@ public final class OptionMask {
         final int end = word.lookingAt() ? Math.max(word.end(), key.end()) : key.end();
         final String unquoted = JvmOptions.unquote(text.substring(start, end));
         return isQuoted && unquoted.startsWith(key.group())
-                ? new Value(
-                        unquoted.substring(key.group().length()), text.charAt(end - 1) == before ? end - 1 : end)
+                ? new Value(unquoted.substring(key.group().length()), text.charAt(end - 1) == before ? end - 1 : end)
                 : new Value(unquoted, end);
     }
 

@@ -1,16 +1,16 @@
 package io.fizeau.bench.common.settings;
 
-import java.util.regex.MatchResult;
-import java.util.Optional;
 import io.fizeau.transports.link.EnvironmentOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decides which JVM options may hold a secret. Only an option with a free-form value can: a system property, an agent,
+ * Decides which JVM options and query parameters may hold a secret. Only an option with a free-form value can: a system property, an agent,
  * or a command that the JVM runs after an error. Its <em>key</em> is the part up to and including the separator, such
  * as {@code -Dname=}. Stateless.
  */
@@ -29,7 +29,15 @@ public final class SecretOptions {
     /** Applies to a name in lower case whose words are separated by spaces. A key store or a key size is no secret. */
     private static final Pattern SECRET_NAME = Pattern.compile("passw(?:or)?d|pass ?phrase|secret|credential"
             + "|(?:api|access|private|licen[cs]e|auth|signing) ?(?:key|token)\\b"
-            + "|(?:token|\\b(?:key|pass|pwd|pw|auth|authorization|cookie))(?: value)?(?: ?\\d+)?$");
+            + "|(?:token|\\b(?:pass|pwd|pw|auth|authorization|cookie|sig|signature))(?: value)?(?: ?\\d+)?$");
+
+    /** Such a name can also be that of a key in a map or a database. */
+    private static final Pattern KEY_NAME = Pattern.compile("\\bkey(?: value)?(?: ?\\d+)?$");
+
+    /** In a URL, a shorter value of a {@link #KEY_NAME} usually selects an item. */
+    private static final int MIN_URL_KEY_LENGTH = 16;
+
+    private static final Pattern QUERY_PARAMETER = Pattern.compile("(?<=[?&])([^?&=]+)=([^&]+)");
 
     private static final Pattern WORD_BOUNDARY =
             Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
@@ -63,14 +71,32 @@ public final class SecretOptions {
                 .filter(setting -> isSecretName(setting.group(1)))
                 .forEach(setting -> secrets.add(setting.group(2)));
         URL_CREDENTIALS.matcher(value).results().forEach(url -> secrets.add(url.group(1)));
-        secrets.removeIf(secret -> secret.matches("|true|false"));
+        secrets.removeIf(secret -> secret.matches("|(?:true|false)\\W*"));
         return secrets;
     }
 
     private static boolean isSecretName(final String name) {
-        return SECRET_NAME
-                .matcher(WORD_BOUNDARY.matcher(name).replaceAll(" ").toLowerCase(Locale.ROOT))
+        return isNamed(name, SECRET_NAME) || isNamed(name, KEY_NAME);
+    }
+
+    private static boolean isNamed(final String name, final Pattern words) {
+        return words.matcher(WORD_BOUNDARY.matcher(name).replaceAll(" ").toLowerCase(Locale.ROOT))
                 .find();
+    }
+
+    /** Returns a URL, or its end, with a placeholder for each parameter of its query that is named like a secret. */
+    public static String maskQuery(final String url, final String placeholder) {
+        return QUERY_PARAMETER.matcher(url).replaceAll(parameter -> {
+            final String name = parameter.group(1);
+            final boolean isSecret = isNamed(name, SECRET_NAME)
+                    || (isNamed(name, KEY_NAME) && parameter.group(2).length() >= MIN_URL_KEY_LENGTH);
+            return Matcher.quoteReplacement(isSecret ? name + '=' + placeholder : parameter.group());
+        });
+    }
+
+    /** Returns whether a text has a placeholder for a value. */
+    public static boolean hasPlaceholder(final String text) {
+        return ANY_PLACEHOLDER.matcher(text).find();
     }
 
     /** Returns the key of an option; empty if it has no free-form value. */
@@ -104,9 +130,7 @@ public final class SecretOptions {
     public static String printableVariable(final String value) {
         return String.join(
                 " ",
-                EnvironmentOptions.words(value)
-                        .map(SecretOptions::withoutValue)
-                        .toList());
+                EnvironmentOptions.words(value).map(SecretOptions::withoutValue).toList());
     }
 
     /** Returns the value of a HotSpot flag, or the placeholder if the flag is a command. */

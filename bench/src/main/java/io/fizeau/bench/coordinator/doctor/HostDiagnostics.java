@@ -1,12 +1,12 @@
 package io.fizeau.bench.coordinator.doctor;
 
-import io.fizeau.transports.link.EnvironmentOptions;
-import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.host.SocketBuffer;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.transports.link.EnvironmentOptions;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
@@ -167,7 +167,10 @@ record HostDiagnostics(Map<String, String> host) {
                                 "JVM arguments",
                                 String.join(
                                         " ",
-                                        SecretOptions.printable(ManagementFactory.getRuntimeMXBean().getInputArguments(), EnvironmentOptions.read())))
+                                        SecretOptions.printable(
+                                                ManagementFactory.getRuntimeMXBean()
+                                                        .getInputArguments(),
+                                                EnvironmentOptions.read())))
                         : DiagnosticFinding.warn(
                                 "JVM arguments",
                                 "jdk.internal.misc is closed",

@@ -28,12 +28,12 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.VIA;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
-import io.fizeau.core.registry.SpecPart;
-import java.util.ArrayList;
-import io.fizeau.bench.common.settings.SecretOptions;
-import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.bench.common.settings.OptionMask;
+import io.fizeau.bench.common.settings.SecretOptions;
+import io.fizeau.core.registry.SpecPart;
 import io.fizeau.results.slo.SloLimit;
+import io.fizeau.transports.link.EnvironmentOptions;
+import java.util.ArrayList;
 import java.util.List;
 import org.openjdk.jmh.runner.options.Options;
 
@@ -128,7 +128,8 @@ public final class ExperimentValidation {
             SecretOptions.keyWithoutValue(SpecPart.decode(text)).ifPresent(key -> {
                 throw new ExperimentException(
                         JVM_ARGS.name(),
-                        "the run did not store the value of " + key + ": replace its placeholder in the experiment file");
+                        "the run did not store the value of " + key
+                                + ": replace its placeholder in the experiment file");
             });
             final String masked = mask.maskText(text);
             SLURM.rejectIf(
@@ -154,7 +155,8 @@ public final class ExperimentValidation {
         for (final String option : shared.jvmArgs()) {
             if (experiment.variants().stream()
                     .noneMatch(variant -> variant.jvmArgs().contains(option))) {
-                throw new ExperimentException(JVM_ARGS.name(), SecretOptions.printable(option) + " has no effect: every variant replaces it");
+                throw new ExperimentException(
+                        JVM_ARGS.name(), SecretOptions.printable(option) + " has no effect: every variant replaces it");
             }
         }
     }

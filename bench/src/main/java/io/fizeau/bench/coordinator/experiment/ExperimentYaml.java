@@ -9,8 +9,6 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PLUGIN;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WARMUP;
 
-import java.util.stream.Collectors;
-import java.util.function.UnaryOperator;
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.core.error.TransportException;
 import java.nio.file.Path;
@@ -20,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -187,7 +187,9 @@ public final class ExperimentYaml {
     /** Always copies a list, because SnakeYAML writes an alias for an object that occurs twice. */
     private static Object replaced(final Object value, final UnaryOperator<String> replacement) {
         if (value instanceof List<?> list) {
-            return list.stream().map(element -> replaced(element, replacement)).collect(Collectors.toCollection(ArrayList::new));
+            return list.stream()
+                    .map(element -> replaced(element, replacement))
+                    .collect(Collectors.toCollection(ArrayList::new));
         }
         return value instanceof String text ? replacement.apply(text) : value;
     }

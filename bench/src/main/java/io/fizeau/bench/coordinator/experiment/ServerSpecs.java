@@ -12,6 +12,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.URL;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
@@ -85,8 +86,18 @@ public final class ServerSpecs {
                     transports.stream().map(spec -> toSpec.apply(spec, shared)).toList());
         }
         checkHeaders(headerKeys(expanded), RequestHeaders.valuesByKey(headers).keySet());
+        final List<String> urls = httpOptions(expanded).stream()
+                .map(options -> options.getOrDefault(URL.name(), ""))
+                .toList();
+        URL.rejectIf(
+                urls.stream().anyMatch(SecretOptions::hasPlaceholder),
+                "has a value that the run did not store: replace its placeholder in the experiment file");
         PCAP.rejectIf(
-                experiment.get(PCAP) && !headers.isEmpty(),
+                experiment.get(PCAP)
+                        && !(headers.isEmpty()
+                                && urls.stream()
+                                        .allMatch(url ->
+                                                SecretOptions.maskQuery(url, "").equals(url))),
                 "cannot be combined with --header or credentials: the capture would store their values");
         return withDefaultStepTime(withDefaultSuites(expanded.with(HEADER, headers)));
     }

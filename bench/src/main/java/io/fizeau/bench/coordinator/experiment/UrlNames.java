@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.experiment;
 
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.transports.http.HttpUrl;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +28,8 @@ final class UrlNames {
     }
 
     private static List<String> parts(final HttpUrl url, final boolean isRedacted) {
-        final String target = isRedacted ? url.target().replaceFirst("\\?.*", "") : url.target();
+        final String target =
+                isRedacted ? url.target().replaceFirst("\\?.*", "") : SecretOptions.maskQuery(url.target(), "");
         final String[] host = url.host().matches("[\\d.]+")
                 ? new String[] {url.host()}
                 : url.host().split("\\.", -1);

@@ -1,12 +1,12 @@
 package io.fizeau.bench.coordinator.hosts;
 
-import io.fizeau.transports.link.EnvironmentOptions;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.runfolder.GitIgnore;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.ShellCommand;
+import io.fizeau.transports.link.EnvironmentOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.jar;
 
-import io.fizeau.bench.common.settings.JvmExit;
 import io.fizeau.bench.agent.BriefRunMain;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.common.settings.ClassLoadLog;
+import io.fizeau.bench.common.settings.JvmExit;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.bench.engine.ProcessTree;
 import java.io.IOException;
@@ -88,7 +88,12 @@ final class BriefRunner {
         return read(
                 ClassLoadLog.read(jvmDirectory, process.pid()).loadedClasses(),
                 directories,
-                hasExited ? JvmExit.describe(process.exitValue(), JvmExit.fatalError(TemporaryWorkspace.lines(AgentWorkspace.log(jvmDirectory))).stream().toList()) : "timeout");
+                hasExited
+                        ? JvmExit.describe(
+                                process.exitValue(),
+                                JvmExit.fatalError(TemporaryWorkspace.lines(AgentWorkspace.log(jvmDirectory))).stream()
+                                        .toList())
+                        : "timeout");
     }
 
     /** Waits while each benchmark ends within its timeout. */

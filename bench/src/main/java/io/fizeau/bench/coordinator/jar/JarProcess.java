@@ -94,10 +94,16 @@ final class JarProcess implements ForkProcess {
             final String reason = log.hasForkExited()
                     ? log.exitReason()
                     : firstLine(ForkFile.FAILURE)
-                            .orElseGet(() -> process.isAlive() ? "the fork's JVM did not end" : JmhLog.exitReason(process.exitValue(), output));
+                            .orElseGet(() -> process.isAlive()
+                                    ? "the fork's JVM did not end"
+                                    : JmhLog.exitReason(process.exitValue(), output));
             return failure.withResult(
                     null,
-                    folder.redaction().maskOutput(fork.variant().tree().map(tree -> tree.explain(reason)).orElse(reason)));
+                    folder.redaction()
+                            .maskOutput(fork.variant()
+                                    .tree()
+                                    .map(tree -> tree.explain(reason))
+                                    .orElse(reason)));
         }
         try {
             final Properties warmUp =

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.plain;
 
-import io.fizeau.bench.coordinator.runfolder.Redaction;
 import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.runfolder.Redaction;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
@@ -57,7 +57,9 @@ final class JmhResultTable {
     }
 
     /** Returns a table for each benchmark of JMH's results, which must not be empty. */
-    static List<String> lines(final List<JmhRowResult> results, final JmhCommandLine commandLine, final Redaction redaction) throws IOException {
+    static List<String> lines(
+            final List<JmhRowResult> results, final JmhCommandLine commandLine, final Redaction redaction)
+            throws IOException {
         final Path file = Files.createTempFile("fizeau-jmh", ".json");
         try {
             final List<String> lines = new ArrayList<>();

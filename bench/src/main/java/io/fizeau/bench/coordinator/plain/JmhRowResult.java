@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.plain;
 
-import io.fizeau.bench.coordinator.runfolder.Redaction;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fizeau.bench.coordinator.runfolder.Redaction;
 import io.fizeau.results.run.ReportedFork;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,7 +21,8 @@ record JmhRowResult(RunResult result, List<ReportedFork> reports) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Replaces a result file. In JSON, each entry also gets its reports, on which the row's validity depends. */
-    static void write(final List<JmhRowResult> rows, final ResultFormatType format, final Path file, final Redaction redaction)
+    static void write(
+            final List<JmhRowResult> rows, final ResultFormatType format, final Path file, final Redaction redaction)
             throws IOException {
         final ByteArrayOutputStream text = new ByteArrayOutputStream();
         ResultFormatFactory.getInstance(format, new PrintStream(text, true, StandardCharsets.UTF_8))
@@ -33,9 +34,12 @@ record JmhRowResult(RunResult result, List<ReportedFork> reports) {
                 ((ObjectNode) entries.get(i))
                         .set(ReportedFork.FIELD, JSON.valueToTree(rows.get(i).reports()));
             }
-            content = redaction.redactJson(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(entries)).getBytes(StandardCharsets.UTF_8);
+            content = redaction
+                    .redactJson(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(entries))
+                    .getBytes(StandardCharsets.UTF_8);
         } else {
-            content = redaction.redactText(text.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
+            content =
+                    redaction.redactText(text.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
         }
         Files.write(file, content);
     }

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.plain;
 
-import io.fizeau.bench.coordinator.runfolder.Redaction;
 import io.fizeau.bench.coordinator.link.RunLink;
+import io.fizeau.bench.coordinator.runfolder.Redaction;
 import io.fizeau.results.document.NumberFormats;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -55,7 +55,8 @@ record JmhRun(JmhCommandLine commandLine, List<JmhRow> rows, Optional<RunLink> l
                         : time.toMinutes() + " min.");
     }
 
-    private int runTo(final PrintStream out, final PrintStream err, final Redaction redaction) throws IOException, RunnerException {
+    private int runTo(final PrintStream out, final PrintStream err, final Redaction redaction)
+            throws IOException, RunnerException {
         final Options options = commandLine.options();
         final VerboseMode verbosity = options.verbosity().orElse(Defaults.VERBOSITY);
         final FilteredJmhFormat jmhFormat =

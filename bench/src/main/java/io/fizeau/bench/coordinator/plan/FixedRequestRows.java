@@ -7,6 +7,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SIZES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.URL;
 
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.engine.PlannedRow;
@@ -124,7 +125,7 @@ record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
         final boolean isConcurrent = isConcurrent(benchmark.suite());
         return List.of(
                 HttpClientOptions.method(value.apply(HttpClientOptions.METHOD), body),
-                url.target(),
+                SecretOptions.maskQuery(url.target(), SecretOptions.PLACEHOLDER),
                 phrase.apply("body ", String.valueOf(Path.of(body).getFileName())),
                 phrase.apply("with ", value.apply(HttpClientOptions.HEADERS)),
                 Boolean.parseBoolean(value.apply(HttpClientOptions.HTTP2)) ? "HTTP/2" : "",

@@ -317,7 +317,9 @@ public final class Pipeline {
         final Optional<Path> file = context.dispatch().storedExperiment();
         try {
             folder.writeExperiment(
-                    file.isPresent() ? Files.readString(file.get()) : storedYaml(source.repeatable(plan), folder.redaction()));
+                    file.isPresent()
+                            ? Files.readString(file.get())
+                            : storedYaml(source.repeatable(plan), folder.redaction()));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read " + file.orElseThrow() + ": " + e.getMessage(), e);
         }
@@ -334,7 +336,9 @@ public final class Pipeline {
         final String jar = experiment.jar().map(file -> file.toAbsolute() + " ").orElse("");
         return "# Repeat this run with: fizeau " + experiment.kind().command() + ' ' + jar + RunFolder.EXPERIMENT_FILE
                 + '\n'
-                + ExperimentYaml.write(experiment.get(REDACT) ? RunRedaction.withoutFileNames(experiment) : experiment, redaction::maskValues);
+                + ExperimentYaml.write(
+                        experiment.get(REDACT) ? RunRedaction.withoutFileNames(experiment) : experiment,
+                        redaction::maskValues);
     }
 
     private record MeasuredRun(RunFolder folder, RunOutcome outcome) {}

@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.run;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
 
-import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.plan.Plan;
@@ -11,6 +10,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.transport.GroupSupport;
+import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.File;
@@ -94,7 +94,8 @@ public final class Relaunch {
         final List<String> command = new ArrayList<>();
         command.add(BenchProperties.read().javaHome().resolve("bin/java").toString());
         // The child inherits the variables. On its command line, other users could read their values.
-        command.addAll(EnvironmentOptions.read().removeFrom(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        command.addAll(EnvironmentOptions.read()
+                .removeFrom(ManagementFactory.getRuntimeMXBean().getInputArguments()));
         command.addAll(List.of("-cp", classPath));
         command.addAll(main);
         command.addAll(arguments);

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.run;
 
-import java.util.function.UnaryOperator;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
@@ -8,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Filters {@code System.out} and {@code System.err} while it is open, so that each line appears once, and without secrets. JMH copies the output of every

@@ -1,13 +1,13 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import io.fizeau.transports.link.EnvironmentOptions;
-import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.JvmOptions;
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.run.JvmDescription;
+import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.transports.link.namespace.SystemCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +94,8 @@ public final class ForkJvm {
                     throw overridden(name + '=' + SecretOptions.printableFlag(name, flag.value()));
                 }
             });
-            for (final String word : EnvironmentOptions.parse(List.of(overridingOptions)).options()) {
+            for (final String word :
+                    EnvironmentOptions.parse(List.of(overridingOptions)).options()) {
                 for (final String option : options) {
                     if (!option.equals(word) && JvmOptions.setting(option).equals(JvmOptions.setting(word))) {
                         throw overridden(option);
@@ -123,8 +124,9 @@ public final class ForkJvm {
     }
 
     private static TransportException overridden(final String setting) {
-        return TransportException.badRequest(OVERRIDING_VARIABLE + "='" + SecretOptions.printableVariable(System.getenv(OVERRIDING_VARIABLE))
-                + "' overrides " + SecretOptions.printable(setting) + " of client and server: unset it, and use --jvm-args");
+        return TransportException.badRequest(OVERRIDING_VARIABLE + "='"
+                + SecretOptions.printableVariable(System.getenv(OVERRIDING_VARIABLE)) + "' overrides "
+                + SecretOptions.printable(setting) + " of client and server: unset it, and use --jvm-args");
     }
 
     private static Map<String, FinalFlag> finalFlags(

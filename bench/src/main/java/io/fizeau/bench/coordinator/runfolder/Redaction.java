@@ -1,11 +1,5 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import java.util.stream.Collectors;
-import io.fizeau.results.run.JvmDescription;
-import io.fizeau.results.run.Notes;
-import io.fizeau.core.process.OutputQuote;
-import io.fizeau.transports.link.EnvironmentOptions;
-import io.fizeau.bench.common.settings.OptionMask;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +8,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.fizeau.bench.common.settings.OptionMask;
 import io.fizeau.bench.common.settings.UserIdentity;
+import io.fizeau.core.process.OutputQuote;
+import io.fizeau.results.run.JvmDescription;
+import io.fizeau.results.run.Notes;
+import io.fizeau.transports.link.EnvironmentOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -91,7 +91,9 @@ public final class Redaction {
 
     /** A server can print its arguments and requests in any form. */
     private static final Replacement PROCESS_OUTPUT = new Replacement(
-            Pattern.compile(Stream.of(OutputQuote.values()).map(OutputQuote::outputRegex).collect(Collectors.joining("|"))),
+            Pattern.compile(Stream.of(OutputQuote.values())
+                    .map(OutputQuote::outputRegex)
+                    .collect(Collectors.joining("|"))),
             "<output>");
 
     /** The JSON field whose elements are JVM options. */
@@ -134,8 +136,16 @@ public final class Redaction {
      * @param jvmOptions the JVM options that the user gave.
      */
     public static Redaction ofSecrets(final List<String> jvmOptions) {
+        return ofSecrets(Map.of(), jvmOptions);
+    }
+
+    /** The same, but it first replaces the given texts, even within words. */
+    static Redaction ofSecrets(final Map<String, String> substitutes, final List<String> jvmOptions) {
         return new Redaction(
-                List.of(), new OptionMask(jvmOptions, EnvironmentOptions.read(), false), List.of(), List.of());
+                literals(substitutes),
+                new OptionMask(jvmOptions, EnvironmentOptions.read(), false),
+                List.of(),
+                List.of());
     }
 
     /**
@@ -175,16 +185,19 @@ public final class Redaction {
      */
     Redaction withPhrases(final Map<String, String> substitutes, final List<String> jvmOptions) {
         return new Redaction(
-                substitutes.entrySet().stream()
-                        .sorted(Comparator.comparingInt(
-                                phrase -> -phrase.getKey().length()))
-                        .map(phrase -> new Replacement(
-                                Pattern.compile(phrase.getKey(), Pattern.LITERAL),
-                                Matcher.quoteReplacement(phrase.getValue())))
-                        .toList(),
+                literals(substitutes),
                 new OptionMask(jvmOptions, EnvironmentOptions.read(), true),
                 pathReplacements,
-                Stream.concat(nameReplacements.stream(), Stream.of(PROCESS_OUTPUT)).toList());
+                Stream.concat(nameReplacements.stream(), Stream.of(PROCESS_OUTPUT))
+                        .toList());
+    }
+
+    private static List<Replacement> literals(final Map<String, String> substitutes) {
+        return substitutes.entrySet().stream()
+                .sorted(Comparator.comparingInt(phrase -> -phrase.getKey().length()))
+                .map(phrase -> new Replacement(
+                        Pattern.compile(phrase.getKey(), Pattern.LITERAL), Matcher.quoteReplacement(phrase.getValue())))
+                .toList();
     }
 
     private static void addPathReplacement(
@@ -224,7 +237,7 @@ public final class Redaction {
 
     /** Returns a JSON document with all values, names and paths redacted. It may be reformatted. */
     public String redactJson(final String document) {
-        if (!removesNames() && !mask.mayChange(document)) {
+        if (!removesNames() && phraseReplacements.isEmpty() && !mask.mayChange(document)) {
             return document;
         }
         try {
@@ -267,9 +280,9 @@ public final class Redaction {
 
     private String maskField(final String field, final String value) {
         if (field.equals(OPTIONS_FIELD)) {
-            return mask.maskOption(value);
+            return mask.maskOption(apply(phraseReplacements, value));
         } else if (OPTION_LIST_FIELDS.contains(field)) {
-            return mask.maskList(value);
+            return mask.maskList(apply(phraseReplacements, value));
         } else if (IDENTIFIER_FIELDS.contains(field)) {
             return value.substring(0, optionsIndex(value)) + maskValues(value.substring(optionsIndex(value)));
         }

@@ -7,6 +7,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REDACT;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
 
 import io.fizeau.bench.common.host.HostManifest;
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
@@ -34,8 +35,10 @@ public final class RunRedaction {
         final List<String> jvmOptions = plan.experiment().variants().stream()
                 .flatMap(variant -> variant.jvmArgs().stream())
                 .toList();
+        final List<TransportSpec> specs =
+                plan.rows().transports().stream().map(ConfiguredTransport::spec).toList();
         if (!plan.experiment().get(REDACT)) {
-            return Redaction.ofSecrets(jvmOptions);
+            return Redaction.ofSecrets(serverPhrases(specs, false), jvmOptions);
         }
         final List<String> names = new ArrayList<>(List.of(
                 HostManifest.read().getOrDefault("hostName", ""),
@@ -43,16 +46,16 @@ public final class RunRedaction {
         plan.experiment().get(HOSTS).forEach(host -> names.addAll(List.of(host.split("[=@]", -1))));
         plan.servers().forEach(server -> names.addAll(server.hostNames()));
         return of(names, plan.server(), plan.host().serverManifest(), UserIdentity.read())
-                .withPhrases(serverPhrases(plan.rows().transports().stream()
-                        .map(ConfiguredTransport::spec)
-                        .toList()), jvmOptions);
+                .withPhrases(serverPhrases(specs, true), jvmOptions);
     }
 
     /**
      * Returns a substitute for each command and each query, as plain text and as a spec encodes it. They are numbered, because
      * specs identify rows.
+     *
+     * @param isRedacted false to replace only the secrets in queries.
      */
-    static Map<String, String> serverPhrases(final List<TransportSpec> specs) {
+    static Map<String, String> serverPhrases(final List<TransportSpec> specs, final boolean isRedacted) {
         final Map<String, String> phrases = new LinkedHashMap<>();
         for (final TransportSpec spec : specs) {
             final Map<String, String> options = spec.transport().options();
@@ -60,12 +63,21 @@ public final class RunRedaction {
             final String command = options.getOrDefault(ExperimentKeys.COMMAND.name(), "");
             final String query =
                     options.getOrDefault(ExperimentKeys.URL.name(), "").replaceFirst("[^?]*", "");
-            phrases.putIfAbsent(command, "<command" + number + '>');
-            // An error message quotes only the first line.
-            phrases.putIfAbsent(command.lines().findFirst().orElse(""), "<command" + number + '>');
-            phrases.putIfAbsent(query, query.replaceAll("([?&](?:[^=&]*=)?+)[^&]+", "$1<value" + number + '>'));
+            final String placeholder = "<value" + number + '>';
+            if (isRedacted) {
+                phrases.putIfAbsent(command, "<command" + number + '>');
+                // An error message quotes only the first line.
+                phrases.putIfAbsent(command.lines().findFirst().orElse(""), "<command" + number + '>');
+                final String redacted = query.replaceAll("([?&](?:[^=&]*=)?+)[^&]+", "$1" + placeholder);
+                phrases.putIfAbsent(query, redacted);
+                // The label of a row never has the secrets.
+                phrases.putIfAbsent(SecretOptions.maskQuery(query, SecretOptions.PLACEHOLDER), redacted);
+            } else {
+                phrases.putIfAbsent(query, SecretOptions.maskQuery(query, placeholder));
+            }
         }
         phrases.remove("");
+        phrases.entrySet().removeIf(phrase -> phrase.getKey().equals(phrase.getValue()));
         Map.copyOf(phrases)
                 .forEach((text, substitute) -> phrases.put(SpecPart.encode(text), SpecPart.encode(substitute)));
         return phrases;

@@ -182,7 +182,10 @@ final class RunningFork implements ForkProcess {
         }
         // The message of such an error is only the name of the missing member or the exhausted memory.
         final String message = rootCause.getMessage();
-        return oneLine(message == null || rootCause instanceof LinkageError || rootCause instanceof VirtualMachineError ? rootCause.toString() : message);
+        return oneLine(
+                message == null || rootCause instanceof LinkageError || rootCause instanceof VirtualMachineError
+                        ? rootCause.toString()
+                        : message);
     }
 
     private static String oneLine(final String text) {

@@ -1,8 +1,6 @@
 package io.fizeau.bench.coordinator.source;
 
-import java.util.OptionalInt;
 import io.fizeau.bench.common.settings.JvmExit;
-import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -13,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
