@@ -122,7 +122,7 @@ class ServerProcessIT {
                         }
                     })
                     .isInstanceOf(TransportException.class)
-                    .hasMessageContaining("the server process ended with exit status 137");
+                    .hasMessageContaining("the server process ended with exit status 137 (SIGKILL)");
         }
         assertThat(children()).isSubsetOf(before);
     }

@@ -24,10 +24,6 @@ public final class OptionMask {
     /** A shorter secret is likely to occur in other text by chance. */
     private static final int MIN_COPY_LENGTH = 6;
 
-    /** How the JVM and its launcher echo a variable. */
-    private static final Pattern ECHO =
-            Pattern.compile("(Picked up (?:" + String.join("|", EnvironmentOptions.VARIABLES) + "): )(.*)");
-
     /** How JMH's log lists the options of a fork, which it does not quote. */
     private static final String JMH_OPTION_LIST = "# VM options: ";
 
@@ -114,9 +110,7 @@ public final class OptionMask {
     }
 
     private synchronized String mask(final String text, final boolean isList) {
-        String masked = ECHO.matcher(text)
-                .replaceAll(echo ->
-                        Matcher.quoteReplacement(echo.group(1) + SecretOptions.printableVariable(echo.group(2))));
+        String masked = SecretOptions.maskEcho(text);
         if (masked.contains("%3d")) {
             masked = SPEC_VALUE
                     .matcher(masked)

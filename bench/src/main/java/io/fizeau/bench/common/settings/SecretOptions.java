@@ -47,6 +47,10 @@ public final class SecretOptions {
 
     private static final Pattern URL_CREDENTIALS = Pattern.compile("://([^/?#@\\s]+)@");
 
+    /** How the JVM and its launcher echo a variable. */
+    private static final Pattern ECHO =
+            Pattern.compile("(Picked up (?:" + String.join("|", EnvironmentOptions.VARIABLES) + "): )(.*)");
+
     private SecretOptions() {}
 
     /** Returns whether an option has a value that is named like a password, a token or a key, or a URL with credentials. */
@@ -131,6 +135,12 @@ public final class SecretOptions {
         return String.join(
                 " ",
                 EnvironmentOptions.words(value).map(SecretOptions::withoutValue).toList());
+    }
+
+    /** Returns a JVM's output without the free-form values in its echo of the variables. */
+    public static String maskEcho(final String output) {
+        return ECHO.matcher(output)
+                .replaceAll(echo -> Matcher.quoteReplacement(echo.group(1) + printableVariable(echo.group(2))));
     }
 
     /** Returns the value of a HotSpot flag, or the placeholder if the flag is a command. */

@@ -134,8 +134,7 @@ public final class ExperimentValidation {
             final String masked = mask.maskText(text);
             SLURM.rejectIf(
                     experiment.has(SLURM) && !masked.equals(text),
-                    "would store the secret of " + masked + " in the run folder: put that option in a file of your own,"
-                            + " and give -XX:VMOptionsFile=FILE instead");
+                    "would store the secret of " + masked + " in the run folder: set that option in JAVA_TOOL_OPTIONS");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.hosts;
 
 import io.fizeau.bench.common.pin.PinnedThreads;
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.ShellCommand;
@@ -191,7 +192,8 @@ final class HostShell implements AutoCloseable {
     /**
      * Runs a long-running script on the host and waits for it to exit.
      *
-     * @param lineConsumer receives the output lines of a remote script, with control characters escaped.
+     * @param lineConsumer receives the output lines of a remote script, with control characters escaped, and without
+     *     the values of its JVM's environment.
      * @return the exit status; {@value #CONNECTION_LOST_STATUS} if the connection breaks.
      */
     int run(final String script, final Consumer<String> lineConsumer) {
@@ -203,9 +205,13 @@ final class HostShell implements AutoCloseable {
             if (line.matches(EXIT + "\\d{1,3}")) {
                 return Integer.parseInt(line.substring(EXIT.length()));
             }
-            lineConsumer.accept(ControlCharacters.escape(line));
+            lineConsumer.accept(printable(line));
         }
         return CONNECTION_LOST_STATUS;
+    }
+
+    private static String printable(final String line) {
+        return ControlCharacters.escape(SecretOptions.maskEcho(line));
     }
 
     private int runWithoutSession(final String script, final Consumer<String> lineConsumer) {
@@ -216,7 +222,7 @@ final class HostShell implements AutoCloseable {
             }
             final Process process = builder.redirectErrorStream(true).start();
             try (BufferedReader output = LineLimitInputStream.reader(process.getInputStream(), MAX_OUTPUT_BYTES)) {
-                output.lines().map(ControlCharacters::escape).forEach(lineConsumer);
+                output.lines().map(HostShell::printable).forEach(lineConsumer);
                 return process.waitFor();
             } finally {
                 process.destroy();

@@ -5,6 +5,7 @@ import static io.fizeau.bench.server.RoleRequest.require;
 
 import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.bench.server.LaunchRole;
 import io.fizeau.bench.server.RemoteCommand;
 import io.fizeau.bench.server.RoleRequest;
@@ -59,7 +60,10 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
         final Set<String> allowedOptions = new HashSet<>(BenchmarkJvm.flags());
         allowedOptions.addAll(ProcessProfiler.JVM_OPTIONS);
         jvms.forEach(jvm -> allowedOptions.addAll(JvmCommand.normalize(jvm.options())));
-        request.jvm().options().forEach(option -> require(allowedOptions.contains(option), "JVM option " + option));
+        request.jvm()
+                .options()
+                .forEach(option ->
+                        require(allowedOptions.contains(option), "JVM option " + SecretOptions.printable(option)));
         for (final LaunchRole role : ServiceLoader.load(LaunchRole.class)) {
             if (role.name().equals(request.role())) {
                 return role.command(new RoleRequest(spec, request.parameters(), host, addresses, logs.apply(host)));

@@ -76,14 +76,17 @@ public record SlurmJob(
                 %sset -euo pipefail
 
                 # Every JVM echoes the options of its environment, which can have passwords, and the log is in the run folder.
-                exec > >(trap '' INT TERM; grep -a -v --line-buffered -E 'Picked up (%s): ') 2>&1
+                without_jvm_options() {
+                    trap '' INT TERM
+                    grep -a -v --line-buffered -E 'Picked up (%s): ' || true
+                }
 
                 part=$((${1:-0} + ${SLURM_ARRAY_TASK_ID:-0}))
 
                 # After a requeue, discard the results of the previous attempt.
                 [ "${SLURM_RESTART_COUNT:-0}" = 0 ] || rm -rf %s/parts/$part
                 status=0
-                %s %s %s --out %s%s --seed $((%d + part)) %s || status=$?
+                %s %s %s --out %s%s --seed $((%d + part)) %s 2>&1 | without_jvm_options || status=$?
 
                 # A run detects a failed node long before SlurmdTimeout expires, so it requeues itself, at most three times.
                 # The last task's SLURM_JOB_ID would requeue the whole array.

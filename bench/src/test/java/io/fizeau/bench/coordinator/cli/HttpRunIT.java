@@ -195,6 +195,28 @@ class HttpRunIT {
 
     @Test
     @Tag("ci")
+    void shouldStoreNoSecretOfAQueryOrACommand() throws Exception {
+        Path file = Files.writeString(
+                home.resolve("server.yaml"), "command: echo -Dtoken=sesame; " + TimedHttpServer.command());
+        try (FizeauProcess fizeau = run(file
+                + " --url http://{host}:{port}/sleep/1?n=7&api_key=alibaba"
+                + " --url http://{host}:{port}/sleep/1?n=7&api_key=morgiana --suites roundtrip --rounds 1 --strict")) {
+            assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
+            assertThat(fizeau.out() + fizeau.err())
+                    .doesNotContain("sesame", "alibaba", "morgiana")
+                    .contains("n=7", "baseline");
+        }
+        try (Stream<Path> walk = Files.walk(home.resolve("results"))) {
+            assertThat(walk.filter(Files::isRegularFile))
+                    .anyMatch(each -> each.endsWith("report.html"))
+                    .allSatisfy(each -> assertThat(each)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain("sesame", "alibaba", "morgiana"));
+        }
+    }
+
+    @Test
+    @Tag("ci")
     void shouldTryEveryAddressOfAName() throws Exception {
         Path hosts = Files.writeString(home.resolve("hosts"), "127.0.0.2 twin\n127.0.0.1 twin localhost\n");
         try (RunningProcess server = TimedHttpServer.start();
