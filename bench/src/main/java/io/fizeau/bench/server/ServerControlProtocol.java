@@ -11,6 +11,7 @@ import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.common.stall.StallLog;
 import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.process.OutputQuote;
 import io.fizeau.results.run.Note;
 import io.fizeau.transports.datagram.node.DatagramCounterSource;
 import java.io.BufferedReader;
@@ -70,7 +71,7 @@ public final class ServerControlProtocol {
     static final String FATAL_ERROR = "fatal server error: ";
 
     /** The prefix of a managed process's output on standard error. The fork repeats such lines, so JMH's log has them. */
-    static final String PROCESS_OUTPUT = "[process] ";
+    static final String PROCESS_OUTPUT = OutputQuote.LINE.of("");
 
     /** JMH redirects a fork's {@code System.err} to the user's terminal, but the file descriptor to its log. */
     private static final PrintStream LOG =

@@ -6,6 +6,7 @@ import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.ShellCommand;
+import io.fizeau.transports.link.EnvironmentOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -74,12 +75,18 @@ public record SlurmJob(
                 #SBATCH --output=%s
                 %sset -euo pipefail
 
+                # Every JVM echoes the options of its environment, which can have passwords, and the log is in the run folder.
+                without_jvm_options() {
+                    trap '' INT TERM
+                    grep -a -v --line-buffered -E 'Picked up (%s): ' || true
+                }
+
                 part=$((${1:-0} + ${SLURM_ARRAY_TASK_ID:-0}))
 
                 # After a requeue, discard the results of the previous attempt.
                 [ "${SLURM_RESTART_COUNT:-0}" = 0 ] || rm -rf %s/parts/$part
                 status=0
-                %s %s %s --out %s%s --seed $((%d + part)) %s || status=$?
+                %s %s %s --out %s%s --seed $((%d + part)) %s 2>&1 | without_jvm_options || status=$?
 
                 # A run detects a failed node long before SlurmdTimeout expires, so it requeues itself, at most three times.
                 # The last task's SLURM_JOB_ID would requeue the whole array.
@@ -92,6 +99,7 @@ public record SlurmJob(
                 nodes,
                 directiveValue(folder.toString().replace("%", "%%") + "/logs/%A-%a.txt"),
                 sbatchOptions.stream().map(SlurmJob::directive).collect(Collectors.joining()),
+                String.join("|", EnvironmentOptions.VARIABLES),
                 ShellCommand.quoted(folder.toString()),
                 ShellCommand.quoted(home + "/fizeau"),
                 command,

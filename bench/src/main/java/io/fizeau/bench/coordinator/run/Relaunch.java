@@ -10,6 +10,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.transport.GroupSupport;
+import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.namespace.NetworkNamespace;
 import java.io.File;
@@ -92,7 +93,9 @@ public final class Relaunch {
             final String classPath, final List<String> main, final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(BenchProperties.read().javaHome().resolve("bin/java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        // The child inherits the variables. On its command line, other users could read their values.
+        command.addAll(EnvironmentOptions.read()
+                .removeFrom(ManagementFactory.getRuntimeMXBean().getInputArguments()));
         command.addAll(List.of("-cp", classPath));
         command.addAll(main);
         command.addAll(arguments);
