@@ -24,12 +24,6 @@ public final class BackgroundCpu {
     /** The fraction of a CPU up to which such work allows time slices. They can multiply its cost by the number of forks. */
     public static final double MAX_FRACTION = 0.01;
 
-    // Parts of the names of HotSpot's threads, which Linux truncates to 15 characters.
-    private static final List<String> COMPILERS_AND_PAUSES =
-            List.of(" CompilerThre", "Sweeper thread", "GC Thread#", "VM Thread", "VM Periodic");
-    private static final List<String> CONCURRENT_COLLECTORS =
-            List.of("G1 Conc", "G1 Refine", "G1 Main", "ZWorker", "ZDriver", "XWorker", "XDriver", "Shenandoah");
-
     /** Linux rounds the user time and the system time of a process down to 10 ms. */
     private static final long PROCESS_TIME_ERROR_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -68,7 +62,8 @@ public final class BackgroundCpu {
         }
         for (final File task : tasks(ProcessHandle.current().pid())) {
             final long ns = increase(task.getPath(), cpuNs(task));
-            if (isNamed(task, COMPILERS_AND_PAUSES)) {
+            final JvmThreadKind kind = kindOf(task);
+            if (kind.isCompiler() || kind == JvmThreadKind.MAINTENANCE) {
                 excludedNs += ns;
             } else {
                 includedNs += ns;
@@ -94,7 +89,7 @@ public final class BackgroundCpu {
         long sumNs = HAS_PROC ? 0 : cycleNs();
         for (final long pid : pids) {
             for (final File task : tasks(pid)) {
-                sumNs += isNamed(task, CONCURRENT_COLLECTORS) ? cpuNs(task) : 0;
+                sumNs += kindOf(task) == JvmThreadKind.CONCURRENT_COLLECTOR ? cpuNs(task) : 0;
             }
         }
         return sumNs;
@@ -121,14 +116,8 @@ public final class BackgroundCpu {
         return tasks == null ? new File[0] : tasks;
     }
 
-    private static boolean isNamed(final File task, final List<String> names) {
-        final String name = read(new File(task, "comm"));
-        for (final String part : names) {
-            if (name.contains(part)) {
-                return true;
-            }
-        }
-        return false;
+    private static JvmThreadKind kindOf(final File task) {
+        return JvmThreadKind.of(read(new File(task, "comm")));
     }
 
     private static long cpuNs(final ProcessHandle process) {

@@ -1,6 +1,5 @@
 package io.fizeau.bench.agent;
 
-import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -14,11 +13,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A monitor of HotSpot's compiler threads in one or more JVMs. On a host with two CPUs, a compilation preempts a
- * measuring thread. The threads are found in {@code /proc}; other systems have {@link PortableCompilers}. Not thread-safe.
+ * measuring thread. The threads are found in {@code /proc}. {@link PortableCompilers} watches each process that shows none
+ * there. Not thread-safe.
  */
 public final class JitCompilers implements AutoCloseable {
     /** Bounds the wait, so that a program that never stops compiling is still measured. */
@@ -35,14 +34,23 @@ public final class JitCompilers implements AutoCloseable {
     private final Set<String> knownThreadIds = new HashSet<>();
 
     private final List<CompilerThread> threads = new ArrayList<>();
-    private final @Nullable PortableCompilers portable;
+    private final PortableCompilers portable;
 
     /** Watches the JVMs with these process ids, which may repeat. */
     public JitCompilers(final List<Long> pids) {
+        this(pids, Path.of("/proc"));
+    }
+
+    JitCompilers(final List<Long> pids, final Path proc) {
         for (final long pid : pids) {
-            taskDirectories.add(Path.of("/proc", Long.toString(pid), "task"));
+            taskDirectories.add(proc.resolve(pid + "/task"));
         }
-        portable = new File("/proc/self/task").list() == null ? new PortableCompilers(pids) : null;
+        taskDirectories.forEach(this::discoverThreads);
+        final Set<Long> otherPids = new HashSet<>(pids);
+        for (final CompilerThread thread : threads) {
+            otherPids.remove(thread.pid);
+        }
+        portable = new PortableCompilers(otherPids);
     }
 
     /**
@@ -82,9 +90,6 @@ public final class JitCompilers implements AutoCloseable {
 
     /** Returns whether a compiler thread that {@link #cpuNs()} has found is running or runnable. Does not allocate. */
     public boolean isCompiling() {
-        if (portable != null) {
-            return portable.isCompiling();
-        }
         for (int i = 0; i < threads.size(); i++) {
             // The state follows the thread's name, which is in parentheses.
             final int length = reread(threads.get(i).stat);
@@ -96,7 +101,7 @@ public final class JitCompilers implements AutoCloseable {
                 return true;
             }
         }
-        return false;
+        return portable.isCompiling();
     }
 
     /** Finds new compiler threads, and passes the kernel's ID of each one in the given processes to an action. */
@@ -107,23 +112,21 @@ public final class JitCompilers implements AutoCloseable {
 
     /** Returns whether {@link #cpuNs()} has found a compiler thread. */
     public boolean isObservable() {
-        return portable != null ? portable.isObservable() : !threads.isEmpty();
+        return !threads.isEmpty() || portable.isObservable();
     }
 
-    /** Returns whether {@link #cpuNs()} has found a thread of the optimising compiler. */
+    /** Returns whether {@link #cpuNs()} has found a thread of the optimising compiler, or cannot rule one out. */
     public boolean hasC2() {
-        return portable != null ? portable.hasC2() : threads.stream().anyMatch(thread -> thread.name.startsWith("C2"));
+        return portable.hasC2()
+                || threads.stream().anyMatch(thread -> thread.kind == JvmThreadKind.OPTIMIZING_COMPILER);
     }
 
     /**
      * Finds new compiler threads, and returns the total CPU time of all compiler threads. The result never decreases.
      */
     public long cpuNs() {
-        if (portable != null) {
-            return portable.totalNs();
-        }
         taskDirectories.forEach(this::discoverThreads);
-        return knownCpuNs();
+        return scheduledNs() + portable.totalNs();
     }
 
     /**
@@ -131,9 +134,10 @@ public final class JitCompilers implements AutoCloseable {
      * compiler.
      */
     public long knownCpuNs() {
-        if (portable != null) {
-            return portable.ownCpuNs();
-        }
+        return scheduledNs() + portable.ownCpuNs();
+    }
+
+    private long scheduledNs() {
         long sumNs = 0;
         for (int i = 0; i < threads.size(); i++) {
             final CompilerThread thread = threads.get(i);
@@ -154,11 +158,12 @@ public final class JitCompilers implements AutoCloseable {
             return;
         }
         for (final String id : threadIds) {
-            final String name = knownThreadIds.add(id) ? read(taskDirectory + "/" + id + "/comm") : "";
-            // The kernel truncates names to 15 characters: C1 CompilerThre, C2 CompilerThre.
-            if (name.contains(" CompilerThre")) {
+            final JvmThreadKind kind = knownThreadIds.add(id)
+                    ? JvmThreadKind.of(read(taskDirectory + "/" + id + "/comm"))
+                    : JvmThreadKind.OTHER;
+            if (kind.isCompiler()) {
                 try {
-                    threads.add(new CompilerThread(name, taskDirectory.resolve(id)));
+                    threads.add(new CompilerThread(kind, taskDirectory.resolve(id)));
                 } catch (final IOException ignored) {
                     // The thread has just ended.
                 }
@@ -200,15 +205,16 @@ public final class JitCompilers implements AutoCloseable {
     private static final class CompilerThread {
         final long pid;
         final int id;
-        final String name;
+        final JvmThreadKind kind;
         final RandomAccessFile schedstat;
         final RandomAccessFile stat;
         long cpuNs; // the last reading, which still counts after HotSpot has ended the thread
 
-        CompilerThread(final String name, final Path directory) throws IOException {
-            this.pid = Long.parseLong(directory.getName(1).toString());
+        CompilerThread(final JvmThreadKind kind, final Path directory) throws IOException {
+            this.pid = Long.parseLong(
+                    directory.getName(directory.getNameCount() - 3).toString());
             this.id = Integer.parseInt(directory.getFileName().toString());
-            this.name = name;
+            this.kind = kind;
             this.schedstat = new RandomAccessFile(directory.resolve("schedstat").toFile(), "r");
             this.stat = new RandomAccessFile(directory.resolve("stat").toFile(), "r");
         }

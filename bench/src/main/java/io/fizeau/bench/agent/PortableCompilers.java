@@ -1,5 +1,6 @@
 package io.fizeau.bench.agent;
 
+import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -9,10 +10,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What HotSpot itself shows of its compilers, for systems without {@code /proc}: the CPU time of this JVM's compiler threads, and
- * the finished compilations of other JVMs. Not thread-safe.
+ * What HotSpot itself shows of its compilers, where {@code /proc} shows none: the CPU time of this JVM's compiler threads, and
+ * the finished compilations of other JVMs. If this JVM's threads are unknown too, its finished compilations take their place. Not
+ * thread-safe.
  */
 public final class PortableCompilers {
     /** HotSpot lists no compiler thread, but answers for its ID. It assigns these IDs when it starts. */
@@ -20,20 +23,37 @@ public final class PortableCompilers {
 
     private static final long SAMPLE_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
+    /** The time after a finished compilation for which an unknown compiler counts as busy with the next one. */
+    private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final ThreadMXBean bean = ManagementFactory.getThreadMXBean();
+    /** Null if this JVM is not watched, or only interprets. */
+    private final @Nullable CompilationMXBean ownJit;
+
+    private final int maxThreadId;
     private final BitSet knownIds = new BitSet();
     private final BitSet compilerIds = new BitSet();
     private final long[] readingsNs = new long[MAX_THREAD_ID + 1];
     private final List<HotSpotPerfCounters> otherJvms = new ArrayList<>();
     private long ownCpuNs;
     private boolean hasC2;
+    private long finishedNs;
+    private long busyUntilNs = System.nanoTime();
 
-    PortableCompilers(final List<Long> pids) {
-        for (final long pid : Set.copyOf(pids)) {
-            if (pid != ProcessHandle.current().pid()) {
+    PortableCompilers(final Set<Long> pids) {
+        this(pids, MAX_THREAD_ID);
+    }
+
+    PortableCompilers(final Set<Long> pids, final int maxThreadId) {
+        final long ownPid = ProcessHandle.current().pid();
+        this.ownJit = pids.contains(ownPid) ? ManagementFactory.getCompilationMXBean() : null;
+        this.maxThreadId = ownJit == null ? 0 : maxThreadId;
+        for (final long pid : pids) {
+            if (pid != ownPid) {
                 otherJvms.add(HotSpotPerfCounters.of(pid));
             }
         }
+        findThreads();
     }
 
     /**
@@ -41,20 +61,40 @@ public final class PortableCompilers {
      * goes on while the JVM is stopped. It shows whether the compilers are idle, but not what they cost a time slice.
      */
     long totalNs() {
-        for (int id = knownIds.nextClearBit(1); id <= MAX_THREAD_ID; id = knownIds.nextClearBit(id + 1)) {
-            final ThreadInfo thread = bean.getThreadCpuTime(id) < 0 ? null : bean.getThreadInfo(id);
-            if (thread != null) {
-                knownIds.set(id);
-                compilerIds.set(id, thread.getThreadName().contains(" CompilerThread"));
-                hasC2 |= thread.getThreadName().startsWith("C2 CompilerThread");
-            }
-        }
-        long sumNs = ownCpuNs();
+        findThreads();
+        long sumNs = hasUnknownThreads() ? readFinishedNs() : ownCpuNs();
         for (final HotSpotPerfCounters jvm : otherJvms) {
             final double timeNs = jvm.timeNs(HotSpotPerfCounters.COMPILATION_TIME);
             sumNs += Double.isNaN(timeNs) ? 0 : (long) timeNs;
         }
         return sumNs;
+    }
+
+    private void findThreads() {
+        for (int id = knownIds.nextClearBit(1); id <= maxThreadId; id = knownIds.nextClearBit(id + 1)) {
+            final ThreadInfo thread = bean.getThreadCpuTime(id) < 0 ? null : bean.getThreadInfo(id);
+            if (thread != null) {
+                final JvmThreadKind kind = JvmThreadKind.of(thread.getThreadName());
+                knownIds.set(id);
+                compilerIds.set(id, kind.isCompiler());
+                hasC2 |= kind == JvmThreadKind.OPTIMIZING_COMPILER;
+            }
+        }
+    }
+
+    private boolean hasUnknownThreads() {
+        return ownJit != null && compilerIds.isEmpty();
+    }
+
+    private long readFinishedNs() {
+        final long previousNs = finishedNs;
+        if (ownJit != null && ownJit.isCompilationTimeMonitoringSupported()) {
+            finishedNs = TimeUnit.MILLISECONDS.toNanos(ownJit.getTotalCompilationTime());
+        }
+        if (finishedNs > previousNs) {
+            busyUntilNs = System.nanoTime() + BUSY_NS;
+        }
+        return finishedNs;
     }
 
     /** Returns the CPU time of the threads found so far. It never decreases, although HotSpot ends and restarts threads. */
@@ -67,8 +107,11 @@ public final class PortableCompilers {
         return ownCpuNs;
     }
 
-    /** Sleeps briefly, and returns whether those threads ran meanwhile. */
+    /** Returns whether this JVM compiles. If its threads are known, sleeps briefly to see whether they run. */
     boolean isCompiling() {
+        if (compilerIds.isEmpty()) {
+            return hasUnknownThreads() && readFinishedNs() > 0 && System.nanoTime() - busyUntilNs < 0;
+        }
         final long startNs = ownCpuNs();
         LockSupport.parkNanos(SAMPLE_NS);
         return ownCpuNs() > startNs;
@@ -79,6 +122,6 @@ public final class PortableCompilers {
     }
 
     boolean hasC2() {
-        return hasC2;
+        return hasC2 || hasUnknownThreads();
     }
 }

@@ -217,8 +217,7 @@ public final class WarmUpMonitor implements InternalProfiler {
         final Properties values = new Properties();
         values.setProperty(ITERATIONS, Integer.toString(warmUpCount));
         values.setProperty(TIMED_OUT, limitNs > 0 && !warmUp.isSettled() ? "1" : "0");
-        values.setProperty(
-                JIT, Double.toString(compilers.isObservable() ? (double) readTransientNs() / measuredNs : Double.NaN));
+        values.setProperty(JIT, Double.toString((double) readTransientNs() / measuredNs));
         throttling.pause();
         values.setProperty(THROTTLED, Double.toString(throttling.fraction()));
         background.ifPresent(

@@ -9,6 +9,7 @@ import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.HotSpotPerfCounters;
 import io.fizeau.bench.agent.JitCompilers;
 import io.fizeau.bench.agent.JmhMain;
+import io.fizeau.bench.agent.JvmThreadKind;
 import io.fizeau.bench.agent.PortableCompilers;
 import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.agent.SliceChannel;
@@ -46,6 +47,7 @@ final class AgentWorkspace implements AutoCloseable {
             HotSpotPerfCounters.class,
             JitCompilers.class,
             JmhMain.class,
+            JvmThreadKind.class,
             PortableCompilers.class,
             ProfileWindow.class,
             SliceChannel.class,
