@@ -77,13 +77,11 @@ final class ClientStreamConnection extends StreamConnection {
         @Override
         public void onClose(final Status status, final Metadata trailers) {
             onCallEnded(status.isOk());
-            if (!hasOpened) {
-                dispatchClose(CloseReason.UNREACHABLE);
+            if (hasOpened && (status.isOk() || status.getCode() == Status.Code.ABORTED)) {
+                dispatchClose(CloseReason.PEER_CLOSED);
             } else {
-                dispatchClose(
-                        status.isOk() || status.getCode() == Status.Code.ABORTED
-                                ? CloseReason.PEER_CLOSED
-                                : CloseReason.PEER_LOST);
+                reportFailure(status);
+                dispatchClose(hasOpened ? CloseReason.PEER_LOST : CloseReason.UNREACHABLE);
             }
         }
     }

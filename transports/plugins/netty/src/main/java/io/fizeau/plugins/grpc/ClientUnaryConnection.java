@@ -149,6 +149,9 @@ final class ClientUnaryConnection extends GrpcConnection {
         @Override
         public void onClose(final Status status, final Metadata trailers) {
             if (!status.isOk()) {
+                if (!hasFailed) {
+                    reportFailure(status);
+                }
                 fail();
                 return;
             }

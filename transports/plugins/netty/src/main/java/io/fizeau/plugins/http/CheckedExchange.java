@@ -16,6 +16,8 @@ final class CheckedExchange extends Exchange {
     private long firstByteNs;
     private String location = "";
     private boolean wasRefused;
+    private boolean needsGrpcStatus;
+    private @Nullable String grpcFailure; // null until a status arrives
 
     CheckedExchange(final RequestTemplate template, final byte[] message, final long sendNs, final long timeoutNs) {
         this.template = template;
@@ -33,6 +35,18 @@ final class CheckedExchange extends Exchange {
     @Override
     void onRedirect(final String target) {
         location = target;
+    }
+
+    @Override
+    void onGrpcStatus(final CharSequence code) {
+        if (grpcFailure == null || grpcFailure.isEmpty()) {
+            grpcFailure = GrpcOutcome.failure(code);
+        }
+    }
+
+    @Override
+    void onGrpcResponse() {
+        needsGrpcStatus = true;
     }
 
     void onRefused() {
@@ -68,6 +82,12 @@ final class CheckedExchange extends Exchange {
     String mismatch() {
         if (!template.expects(status())) {
             return "status " + status();
+        }
+        if (grpcFailure == null && needsGrpcStatus) {
+            return GrpcOutcome.NO_STATUS;
+        }
+        if (grpcFailure != null && !grpcFailure.isEmpty()) {
+            return grpcFailure;
         }
         return unfinishedSearch == null ? "" : "body without the expected text";
     }

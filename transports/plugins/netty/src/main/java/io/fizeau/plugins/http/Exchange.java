@@ -23,6 +23,12 @@ abstract class Exchange {
     /** Receives the header {@code Location} of a redirect. */
     void onRedirect(final String location) {}
 
+    /** Receives the field {@code grpc-status} of the headers or of the trailers. */
+    void onGrpcStatus(final CharSequence code) {}
+
+    /** Called if the response is that of a gRPC call, which must have a {@code grpc-status}. */
+    void onGrpcResponse() {}
+
     /** Returns whether the response has announced content, of which nothing has arrived. Only HTTP/2 sets it. */
     final boolean awaitsContent() {
         return awaitsContent;

@@ -10,6 +10,7 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpContentDecompressor;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
@@ -113,12 +114,14 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
             if (current.isRedirect()) {
                 current.onRedirect(response.headers().get(HttpHeaderNames.LOCATION, ""));
             }
+            readGrpcStatus(current, response.headers());
             isKeptAlive = HttpUtil.isKeepAlive(response) && HttpUtil.isKeepAlive(config.head());
         }
         if (part instanceof HttpContent content) {
             current.onContent(content.content());
         }
-        if (part instanceof LastHttpContent && current.hasStatus()) {
+        if (part instanceof LastHttpContent last && current.hasStatus()) {
+            readGrpcStatus(current, last.trailingHeaders());
             exchange = null;
             if (isKeptAlive && channel.isActive()) {
                 offerSlot();
@@ -126,6 +129,14 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
                 close();
             }
             owner.onResponse(current);
+        }
+    }
+
+    /** Gateways and gRPC-Web pass the status on over HTTP/1.1. */
+    private static void readGrpcStatus(final Exchange current, final HttpHeaders fields) {
+        final String code = fields.get(GrpcOutcome.STATUS);
+        if (code != null) {
+            current.onGrpcStatus(code);
         }
     }
 

@@ -175,6 +175,13 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
                 if (exchange.isRedirect()) {
                     exchange.onRedirect(fields.get(HttpHeaderNames.LOCATION, "").toString());
                 }
+                if (GrpcOutcome.isGrpc(fields.get(HttpHeaderNames.CONTENT_TYPE, ""))) {
+                    exchange.onGrpcResponse();
+                }
+            }
+            final CharSequence grpcStatus = fields.get(GrpcOutcome.STATUS);
+            if (exchange != null && grpcStatus != null) {
+                exchange.onGrpcStatus(grpcStatus);
             }
             onDataRead(context, streamId, Unpooled.EMPTY_BUFFER, 0, isLast);
         }

@@ -121,6 +121,8 @@ class Http1ClientIT {
             delimiter = '|',
             value = {
                 "HTTP/1.1 503 Busy~Content-Length: 2~~ok | READ | status 503",
+                "HTTP/1.1 200 OK~Grpc-Status: 5~Content-Length: 2~~ok | READ | grpc-status 5 (NOT_FOUND)",
+                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~2~ok~0~grpc-status: 5~~ | READ | grpc-status 5 (NOT_FOUND)",
                 "HTTP/1.1 302 Found~Location: /other~Content-Length: 2~~ok | READ | status 302 redirects to /other (measure that URL, or the redirect with --expect-status 302)",
                 "HTTP/1.1 301 Moved~Location: https://a:b@c/d?key=e~Content-Length: 0~~ | READ | status 301 redirects to https://c/d?... (measure that URL, or the redirect with --expect-status 301)",
                 "HTTP/1.1 200 OK~Content-Length: 2~~no | READ | body without the expected text",

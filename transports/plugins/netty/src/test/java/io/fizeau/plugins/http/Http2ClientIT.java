@@ -83,6 +83,10 @@ class Http2ClientIT {
         "empty200, malformed response with a content-length but no content",
         "calm, GOAWAY with ENHANCE_YOUR_CALM",
         "short, malformed response",
+        "grpc-headers, grpc-status 12 (UNIMPLEMENTED)",
+        "grpc-14, grpc-status 14 (UNAVAILABLE)",
+        "grpc-x, an unknown grpc-status",
+        "grpc-none, gRPC response without a grpc-status",
         "hang, timeout after 2s without a response"
     })
     void shouldCountAFailureByKind(String path, String kind) {
@@ -100,6 +104,13 @@ class Http2ClientIT {
                         2,
                         "http://127.0.0.1:" + serve(Optional.empty()) + '/' + path,
                         "http2=true&requestTimeout=30s&expectStatus=2xx%2c304&method=" + method))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldAcceptAGrpcCallThatSucceeded() {
+        assertThat(Requests.failures(
+                        2, "http://127.0.0.1:" + serve(Optional.empty()) + "/grpc-0", "http2=true&requestTimeout=30s"))
                 .isEmpty();
     }
 
@@ -254,11 +265,29 @@ class Http2ClientIT {
                                     Http2Error.ENHANCE_YOUR_CALM.code(),
                                     Unpooled.EMPTY_BUFFER,
                                     context.newPromise());
+                case "grpc-headers" -> writeHeaders(context, id, grpcHeaders().set("grpc-status", "12"), true);
+                case "grpc-none" -> respond(context, id, grpcHeaders());
+                case "grpc-0", "grpc-14", "grpc-x" -> {
+                    writeHeaders(context, id, grpcHeaders(), false);
+                    writeHeaders(
+                            context,
+                            id,
+                            new DefaultHttp2Headers().set("grpc-status", action.replace("grpc-", "")),
+                            true);
+                }
                 case "short" ->
                     respond(context, id, new DefaultHttp2Headers().status("200").set("content-length", "9"));
                 default -> respond(context, id, new DefaultHttp2Headers().status(action));
             }
             return data.readableBytes();
+        }
+
+        private static Http2Headers grpcHeaders() {
+            return new DefaultHttp2Headers().status("200").set("content-type", "application/grpc+proto");
+        }
+
+        private void writeHeaders(ChannelHandlerContext context, int id, Http2Headers headers, boolean isLast) {
+            codec(context).encoder().writeHeaders(context, id, headers, 0, isLast, context.newPromise());
         }
 
         private void reset(ChannelHandlerContext context, int id, Http2Error error) {
