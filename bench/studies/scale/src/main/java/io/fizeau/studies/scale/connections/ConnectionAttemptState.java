@@ -6,6 +6,9 @@ enum ConnectionAttemptState {
     IN_FLIGHT,
     /** The response has arrived. */
     COMPLETED,
-    /** The connect failed, the connection closed early, or the response was corrupt. */
-    FAILED
+    /** The connect failed, or the connection closed early. */
+    FAILED,
+
+    /** The response was corrupt. */
+    CORRUPT
 }

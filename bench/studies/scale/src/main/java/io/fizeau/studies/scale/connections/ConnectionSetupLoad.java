@@ -9,6 +9,7 @@ import io.fizeau.core.address.Address;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.settings.IdleMode;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * number of connection attempts is in flight at once. A connection counts only after its response has arrived, because
  * the kernel completes a connect before the server has accepted the connection.
  *
+ * <p>Concurrent attempts can overflow the server's backlog. One that fails is then counted in {@link ConnectOutcomes} and repeated, and
+ * the connection's times include all its attempts.
+ *
  * <p>The full payload of every response is verified. Confined to the thread that polls the node.
  */
 public final class ConnectionSetupLoad implements AutoCloseable {
@@ -37,12 +41,14 @@ public final class ConnectionSetupLoad implements AutoCloseable {
     private final List<ConnectionSetupSlot> slots = new ArrayList<>();
     private final LatencyRecorder connectTimes = LatencyRecorder.withEpisodes();
     private final LatencyRecorder firstResponseTimes = LatencyRecorder.withEpisodes();
+    private final ConnectOutcomes outcomes;
     private final IdleStrategy idleStrategy;
     private final IdleKind idleKind;
     private final IdleTimer idleTimer = IdleTimer.ofCurrentThread();
     private long startedCount;
     private long completedCount;
     private long targetCount;
+    private long lastResponseNs = System.nanoTime();
     private int idlesUntilLivenessCheck = IDLES_PER_LIVENESS_CHECK;
 
     /**
@@ -57,6 +63,7 @@ public final class ConnectionSetupLoad implements AutoCloseable {
             context.checkMultiConnectionSupport();
         }
         this.context = context;
+        this.outcomes = new ConnectOutcomes(HostFiles.ofThisHost(), concurrency > 1);
         // Yield the CPU to the transport's internal threads.
         this.idleKind = IdleKind.of(
                 context.waitModel(),
@@ -76,7 +83,8 @@ public final class ConnectionSetupLoad implements AutoCloseable {
      * complete beyond that number count towards the next call.
      *
      * @return the number of completed connections since {@link #reset()}.
-     * @throws TransportException if a connection fails, times out, or returns a corrupt response.
+     * @throws TransportException if a response is corrupt, a sequential connection fails, or no connection completes within the
+     *     timeout.
      */
     public long advance(final int connectionCount) {
         targetCount += connectionCount;
@@ -87,13 +95,23 @@ public final class ConnectionSetupLoad implements AutoCloseable {
         return completedCount;
     }
 
-    /** Lets the pending connections complete, without recording them. An aborted handshake would waste its session ticket. */
+    /**
+     * Lets the pending connections complete, because an aborted handshake would waste its session ticket. Records only the slow ones,
+     * which the tail would otherwise lack.
+     */
     void drain() {
         for (final ConnectionSetupSlot slot : slots) {
             final ConnectionAttempt attempt = slot.currentAttempt;
             while (attempt != null && attempt.state == ConnectionAttemptState.IN_FLIGHT && !attempt.isSendPending) {
                 PollLog.beforePoll();
                 afterWork(poll());
+            }
+            if (attempt != null && attempt.state != ConnectionAttemptState.IN_FLIGHT) {
+                if (attempt.state != ConnectionAttemptState.COMPLETED) {
+                    countFailure(attempt);
+                } else if (isSlow(attempt)) {
+                    record(attempt);
+                }
             }
             slot.closeCurrentAttempt();
         }
@@ -120,12 +138,18 @@ public final class ConnectionSetupLoad implements AutoCloseable {
         return firstResponseTimes.drain();
     }
 
+    /** Returns the outcomes since {@link #reset()}. */
+    ConnectOutcomes outcomes() {
+        return outcomes;
+    }
+
     /** Closes the pending connections and resets the recorders. */
     public void reset() {
         slots.forEach(ConnectionSetupSlot::closeCurrentAttempt);
         poll();
         completedCount = 0;
         targetCount = 0;
+        outcomes.reset();
         discardTimes();
     }
 
@@ -163,8 +187,7 @@ public final class ConnectionSetupLoad implements AutoCloseable {
                     }
                 }
                 case COMPLETED -> {
-                    connectTimes.record(attempt.openNs - attempt.startNs);
-                    firstResponseTimes.recordMessage(attempt.startNs, attempt.responseNs);
+                    record(attempt);
                     if (slots.size() == 1) {
                         slot.closeCurrentAttempt();
                     } else {
@@ -173,13 +196,52 @@ public final class ConnectionSetupLoad implements AutoCloseable {
                     completedCount++;
                     workCount++;
                 }
-                case FAILED -> {
-                    final CloseReason reason = attempt.connection().closeReason();
-                    throw failure(attempt.error + portExhaustionHint(context.address(), reason, startedCount));
+                case FAILED, CORRUPT -> {
+                    countFailure(attempt);
+                    requireProgress(attempt);
+                    slot.start(startedCount++);
+                    workCount++;
                 }
             }
         }
         return workCount > 0 ? workCount : poll(); // a poll may block, which would delay the next connect
+    }
+
+    private void record(final ConnectionAttempt attempt) {
+        connectTimes.record(attempt.openNs - attempt.startNs);
+        firstResponseTimes.recordMessage(attempt.startNs, attempt.responseNs);
+        lastResponseNs = attempt.responseNs;
+        if (isSlow(attempt)) {
+            outcomes.onSlow();
+        }
+    }
+
+    private static boolean isSlow(final ConnectionAttempt attempt) {
+        return attempt.responseNs - attempt.startNs >= ConnectOutcomes.SLOW_NS;
+    }
+
+    /** Counts a failed attempt, or throws if a full backlog cannot be its cause. */
+    private void countFailure(final ConnectionAttempt attempt) {
+        final long nowNs = System.nanoTime();
+        // TCP does not refuse a connect to a full backlog, but lets it time out.
+        final String portHint = nowNs - attempt.tryStartNs < ConnectOutcomes.SLOW_NS
+                ? portExhaustionHint(context.address(), attempt.connection().closeReason(), startedCount)
+                : "";
+        if (slots.size() == 1
+                || attempt.state == ConnectionAttemptState.CORRUPT
+                || !portHint.isEmpty()
+                || !context.peerMonitor().isAlive()) {
+            throw failure(attempt.error + portHint);
+        }
+        outcomes.onFailed(attempt.error);
+    }
+
+    private void requireProgress(final ConnectionAttempt failed) {
+        final long nowNs = System.nanoTime();
+        if (Math.min(nowNs - failed.startNs, nowNs - lastResponseNs)
+                > context.settings().timeoutNs()) {
+            throw failure(failed.error + outcomes.overflowHint());
+        }
     }
 
     private int poll() {
@@ -205,8 +267,8 @@ public final class ConnectionSetupLoad implements AutoCloseable {
             final ConnectionAttempt attempt = slot.currentAttempt;
             if (attempt != null
                     && attempt.state == ConnectionAttemptState.IN_FLIGHT
-                    && nowNs - attempt.startNs > context.settings().timeoutNs()) {
-                throw failure("no response within "
+                    && nowNs - attempt.tryStartNs > context.settings().timeoutNs()) {
+                attempt.fail("no response within "
                         + TimeUnit.NANOSECONDS.toMillis(context.settings().timeoutNs()) + " ms");
             }
         }

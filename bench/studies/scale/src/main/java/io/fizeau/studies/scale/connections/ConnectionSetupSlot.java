@@ -37,15 +37,20 @@ final class ConnectionSetupSlot {
 
     /**
      * Connects. An attempt that replaces a completed one counts from that one's response, when it was due. Otherwise the wait
-     * for the one thread that connects would be missing from its times.
+     * for the one thread that connects would be missing from its times. One that repeats a failed attempt counts from that one's start.
      */
     void start(final long sequence) {
         final ConnectionAttempt previous = currentAttempt;
         closeCurrentAttempt();
         BenchmarkFrame.writeHeader(message, 0, context.runId(), 0, sequence, 0, messageBytes);
         content.fill(message, 0);
-        final ConnectionAttempt attempt =
-                new ConnectionAttempt(sequence, previous == null ? System.nanoTime() : previous.responseNs);
+        final ConnectionAttempt attempt;
+        if (previous != null && previous.state == ConnectionAttemptState.COMPLETED) {
+            attempt = new ConnectionAttempt(sequence, previous.responseNs, previous.responseNs);
+        } else {
+            final long nowNs = System.nanoTime();
+            attempt = new ConnectionAttempt(sequence, previous == null ? nowNs : previous.startNs, nowNs);
+        }
         currentAttempt = attempt;
         attempt.connection = context.node().connect(context.address(), attempt);
     }
@@ -67,6 +72,7 @@ final class ConnectionSetupSlot {
         private final long sequence;
         private @Nullable Connection connection; // confined to the benchmark thread
         final long startNs;
+        final long tryStartNs; // later than startNs if earlier attempts have failed
         long openNs; // this and the next three fields are written by the delivery thread and published by the write
         // to state
         long responseNs;
@@ -74,7 +80,8 @@ final class ConnectionSetupSlot {
         String error = "";
         volatile ConnectionAttemptState state = ConnectionAttemptState.IN_FLIGHT;
 
-        ConnectionAttempt(final long sequence, final long startNs) {
+        ConnectionAttempt(final long sequence, final long startNs, final long tryStartNs) {
+            this.tryStartNs = tryStartNs;
             this.startNs = startNs;
             this.sequence = sequence;
         }
@@ -109,7 +116,8 @@ final class ConnectionSetupSlot {
                 responseNs = System.nanoTime();
                 state = ConnectionAttemptState.COMPLETED;
             } else {
-                fail("the transport corrupts messages: the first response differs from the request");
+                error = "the transport corrupts messages: the first response differs from the request";
+                state = ConnectionAttemptState.CORRUPT;
             }
             return Delivery.CONSUMED;
         }
@@ -121,7 +129,7 @@ final class ConnectionSetupSlot {
             }
         }
 
-        private void fail(final String reason) {
+        void fail(final String reason) {
             error = reason;
             state = ConnectionAttemptState.FAILED;
         }

@@ -4,20 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.fork.load.LoadFixture;
+import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.Channel;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.settings.ThreadingMode;
 import io.fizeau.core.tck.faulty.Fault;
 import io.fizeau.core.transport.CloseReason;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Delivery;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkImpact;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -107,6 +116,45 @@ class ConnectionSetupLoadTest {
                 ConnectionSetupLoad load = new ConnectionSetupLoad(rig.clientContext(ThreadingMode.CALLER), 4)) {
             assertThatThrownBy(() -> load.advance(1)).hasMessageContaining("no response within 2000 ms");
         }
+    }
+
+    @Test
+    void shouldCountAndRepeatAConcurrentAttemptThatFails() {
+        AtomicInteger requestCount = new AtomicInteger();
+        try (LoadFixture rig = new LoadFixture(Fault.NONE, (connection, buffer, offset, length) -> {
+                    if (requestCount.incrementAndGet() <= 3) {
+                        connection.close();
+                    } else {
+                        connection.send(buffer, offset, length);
+                    }
+                    return Delivery.CONSUMED;
+                });
+                ConnectionSetupLoad load = new ConnectionSetupLoad(rig.clientContext(ThreadingMode.CALLER), 4)) {
+            assertThat(load.advance(CONNECTIONS)).isGreaterThanOrEqualTo(CONNECTIONS);
+            load.drain();
+
+            assertThat(load.outcomes().metrics()).contains(SecondaryMetric.count(ConnectOutcomes.FAILED.id(), 3));
+            assertThat(load.outcomes().finding()).isPresent();
+        }
+    }
+
+    @Test
+    void shouldExcuseFailuresOnlyByAnOverflowThatTheKernelReports(@TempDir Path root) throws IOException {
+        Path netstat = Files.createDirectories(root.resolve("proc/net")).resolve("netstat");
+        ConnectOutcomes unknown = new ConnectOutcomes(new HostFiles(root), true);
+        unknown.onFailed("reset");
+        assertThat(unknown.finding()).map(ForkFinding::impact).contains(ForkImpact.DISTORTION);
+        assertThat(unknown.metrics().get(2).value()).isNaN();
+
+        Files.writeString(netstat, "TcpExt: ListenOverflows\nTcpExt: 5\n");
+        ConnectOutcomes outcomes = new ConnectOutcomes(new HostFiles(root), true);
+        assertThat(outcomes.finding()).isEmpty();
+        outcomes.onFailed("reset");
+        assertThat(outcomes.finding()).map(ForkFinding::kind).contains("FAILED_CONNECTS");
+
+        Files.writeString(netstat, "TcpExt: ListenOverflows\nTcpExt: 12\n");
+        assertThat(outcomes.finding()).map(ForkFinding::kind).contains("BACKLOG_OVERFLOW");
+        assertThat(outcomes.metrics()).contains(SecondaryMetric.count(ConnectOutcomes.OVERFLOWS.id(), 7));
     }
 
     private static Delivery echoCorrupted(Connection connection, DirectBuffer buffer, int offset, int length) {
