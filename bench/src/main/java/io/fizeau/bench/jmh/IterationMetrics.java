@@ -59,9 +59,10 @@ public record IterationMetrics(
 
     private static final AtomicReference<@Nullable IterationMetrics> LAST_PUBLISHED = new AtomicReference<>();
 
-    /** Copies the collections. */
+    /** Copies the collections, without the empty distributions, whose percentiles would read 0. */
     public IterationMetrics {
         distributions = new LinkedHashMap<>(distributions);
+        distributions.values().removeIf(distribution -> distribution.count() == 0);
         scalars = List.copyOf(scalars);
     }
 
@@ -72,11 +73,8 @@ public record IterationMetrics(
         return new IterationMetrics(distributions, counts, allScalars, sequence, linkSamples, hasWarmUpCheck);
     }
 
-    /** Returns a copy with an additional distribution in nanoseconds, or this if the distribution is empty. */
+    /** Returns a copy with an additional distribution in nanoseconds. */
     public IterationMetrics with(final String label, final LatencyDistribution distribution) {
-        if (distribution.count() == 0) {
-            return this;
-        }
         final Map<String, LatencyDistribution> allDistributions = new LinkedHashMap<>(distributions);
         allDistributions.put(label, distribution);
         return new IterationMetrics(allDistributions, counts, scalars, sequence, linkSamples, hasWarmUpCheck);
@@ -122,12 +120,7 @@ public record IterationMetrics(
     public static IterationMetrics ofClosedLoop(
             final LatencyDistribution service, final List<SecondaryMetric> costMetrics) {
         return new IterationMetrics(
-                service.count() == 0 ? Map.of() : Map.of(SERVICE, service),
-                OpenLoopCounts.NONE,
-                costMetrics,
-                List.of(),
-                List.of(),
-                true);
+                Map.of(SERVICE, service), OpenLoopCounts.NONE, costMetrics, List.of(), List.of(), true);
     }
 
     /** Returns the metrics of a load that records no latencies. */

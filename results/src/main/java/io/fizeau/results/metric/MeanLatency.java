@@ -7,7 +7,9 @@ import java.util.List;
 record MeanLatency(boolean isOpenLoop, boolean hasRandomLoss) implements ForkMetric {
     @Override
     public double applyAsDouble(final ForkResult fork) {
-        return ForkMetrics.mergedSecondary(fork, isOpenLoop ? "response" : "service");
+        return Responses.hasOnlyPlaceholders(fork)
+                ? Double.NaN
+                : ForkMetrics.mergedSecondary(fork, isOpenLoop ? "response" : "service");
     }
 
     @Override

@@ -47,6 +47,9 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     @Override
     public double applyAsDouble(final ForkResult fork) {
+        if (Responses.hasOnlyPlaceholders(fork)) {
+            return Double.NaN;
+        }
         final double reportedNs = ForkMetrics.mergedSecondary(fork, label(percentileName));
         if (!Double.isNaN(reportedNs)) {
             return reportedNs;
@@ -208,6 +211,9 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     /** Returns the fork's latencies in nanoseconds, from its log or else from JMH's samples; none if it has neither. */
     Samples samples(final ForkResult fork) {
+        if (Responses.hasOnlyPlaceholders(fork)) {
+            return Samples.NONE;
+        }
         final Samples recorded = fork.latencies().samples(distributionName());
         return recorded.count() == 0 && isSampledByJmh(fork)
                 ? fork.samples().times(ForkMetrics.nsPerUnit(fork))

@@ -8,6 +8,7 @@ import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.Responses;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
@@ -78,7 +79,8 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
                 && run.transport(row.key())
                         .filter(transport -> transport.guarantees().contains("reliable"))
                         .isEmpty();
-        final List<SloCheck> checks = new ArrayList<>(List.of(ofForks(row.forks(), fork -> ofDelivery(fork, mayLose))));
+        final List<SloCheck> checks =
+                new ArrayList<>(List.of(ofForks(row.forks(), fork -> ofDelivery(row, fork, mayLose))));
         for (final SloLimit limit : limits) {
             checks.add(ofPercentile(row, limit.name(), limit.limitNs()));
             // A lower percentile can show a failure where the limited one is uncertain.
@@ -125,7 +127,7 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
                 failures.get(0).cause);
     }
 
-    private static SloCheck ofDelivery(final ForkResult fork, final boolean mayLose) {
+    private static SloCheck ofDelivery(final Row row, final ForkResult fork, final boolean mayLose) {
         if (fork.entry().findings().stream().anyMatch(ForkFinding::reportsFailedRequests)) {
             return new SloCheck(SloVerdict.FAILS, "requests failed", SloCause.SATURATION);
         }
@@ -141,7 +143,10 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
             return undecided("a fork failed", SloCause.FAILED_FORK);
         }
         final boolean hasLoss = OpenLoopMetrics.missingCount(fork) > 0 || ForkMetrics.count(fork, ForkMetrics.LOST) > 0;
-        return hasLoss && !mayLose ? new SloCheck(SloVerdict.FAILS, "messages missing", SloCause.LOSS) : MET;
+        if (hasLoss && (!mayLose || Responses.areAllLost(fork))) {
+            return new SloCheck(SloVerdict.FAILS, "messages missing", SloCause.LOSS);
+        }
+        return Responses.areMissing(row, fork) ? undecided("no responses", SloCause.SHORT_MEASUREMENT) : MET;
     }
 
     /** Checks that the measurement of an open loop stands for its rate. */

@@ -4,6 +4,7 @@ import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.Responses;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.WarmUpMetrics;
@@ -338,16 +339,28 @@ final class ValidityRules {
     }
 
     private static Stream<Finding> checkEmptyForks(final Run run, final Row row) {
-        final long emptyCount =
-                row.successfulForks().stream().filter(f -> !hasSamples(f)).count();
-        return emptyCount == 0
-                ? Stream.empty()
-                : Stream.of(Finding.invalid(
-                        FindingKind.NO_SAMPLES,
-                        "no samples",
-                        "no samples in {affected} of {forks:fork}: measure longer",
-                        emptyCount,
-                        row.forks().size()));
+        final boolean countsResponses = row.suite().isPresent();
+        final List<ForkResult> emptyForks = row.successfulForks().stream()
+                .filter(fork -> !hasOperations(fork) || (countsResponses && Responses.areMissing(row, fork)))
+                .toList();
+        if (emptyForks.isEmpty()) {
+            return Stream.empty();
+        }
+        // A delivery fault is evidence that the row fails its rate or its limits.
+        return Stream.of(
+                emptyForks.stream().allMatch(Responses::areAllLost)
+                        ? Finding.invalid(
+                                FindingKind.DELIVERY_FAULT,
+                                "no responses",
+                                "no message got a response in {affected} of {forks:fork}",
+                                emptyForks.size(),
+                                row.forks().size())
+                        : Finding.invalid(
+                                FindingKind.NO_SAMPLES,
+                                "no samples",
+                                "no samples in {affected} of {forks:fork}: measure longer",
+                                emptyForks.size(),
+                                row.forks().size()));
     }
 
     private static Stream<Finding> checkEmptyIterations(final Run run, final Row row) {
@@ -366,7 +379,7 @@ final class ValidityRules {
                         scores.size()));
     }
 
-    private static boolean hasSamples(final ForkResult fork) {
+    private static boolean hasOperations(final ForkResult fork) {
         final ForkData data = fork.primary().orElse(new ForkData(List.of(), List.of()));
         return data.samples().isEmpty()
                 ? data.median() > 0

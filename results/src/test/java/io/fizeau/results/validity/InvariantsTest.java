@@ -12,6 +12,7 @@ import io.fizeau.results.run.RunReader;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.table.RunTable;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -106,12 +107,14 @@ class InvariantsTest {
     }
 
     private Run run(final Map<String, Double> metrics) {
+        final Map<String, Double> withResponses = new HashMap<>(metrics);
+        withResponses.put("response", 10.0);
         return RunReader.read(new RunFolderBuilder(temp)
                 .overLink(
                         0,
                         "OpenLoopBenchmark.offered",
                         Map.of("fault", "leader-stops", "impair", "delay=1ms:rate=10mbit"),
-                        metrics)
+                        withResponses)
                 .write());
     }
 }

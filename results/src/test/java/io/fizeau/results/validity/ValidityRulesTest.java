@@ -5,18 +5,25 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.PlannedTimes;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.slo.SloCheck;
+import io.fizeau.results.slo.SloVerdict;
+import io.fizeau.results.suite.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -367,5 +374,48 @@ class ValidityRulesTest {
     private Validity firstRowValidity() {
         final Run run = read();
         return Validity.of(run, run.rows().get(0));
+    }
+
+    /** JMH counts operations in each of these forks, and an earlier release stored the latencies of an empty histogram as 0. */
+    @ParameterizedTest
+    @CsvSource({"0, 0, 0, 0, NO_SAMPLES", "50, 50, 1e9, 1e9, DELIVERY_FAULT", "50, 49, 1e9, 1e9, ", "50, 50, 1e9, 2e8, "
+    })
+    void shouldGiveAnOpenLoopWithoutResponsesNoValue(
+            double scheduled, double lost, double responseNs, double receiverNs, String kind) {
+        Map<String, Double> metrics = new HashMap<>(Map.of(
+                "messages:scheduled", scheduled,
+                "messages:accepted", scheduled,
+                "messages:lost", lost,
+                "receiver", receiverNs));
+        List.of("response", "response:p50", "response:p99", "response:max")
+                .forEach(label -> metrics.put(label, responseNs));
+        builder.customMetrics(0, "OpenLoopBenchmark.offered", Map.of("transport", "tcp-nio", "rate", "50"), 5, metrics);
+        Run run = read();
+        Row row = run.rows().get(0);
+
+        assertThat(firstRowValidity()
+                        .firstReason()
+                        .map(finding -> finding.kind().name()))
+                .isEqualTo(Optional.ofNullable(kind));
+        assertThat(List.of(Metrics.P50, Metrics.P99, Metrics.MAX, Metrics.MEAN))
+                .allMatch(metric -> RowMetrics.value(row, metric).isPresent() == (kind == null));
+        assertThat(SloCheck.provisional(run, row, List.of()).verdict() == SloVerdict.MEETS && kind != null)
+                .isFalse();
+    }
+
+    @Test
+    void shouldInvalidateAnOpenLoopThatReportsNoResponseTimes() {
+        builder.customMetrics(
+                0, "OpenLoopBenchmark.offered", Map.of("transport", "tcp-nio", "rate", "50"), 5, Map.of());
+
+        assertThat(firstRowValidity().kinds()).contains(FindingKind.NO_SAMPLES);
+    }
+
+    @Test
+    void shouldInvalidateAStreamThatDeliveredNothing() {
+        builder.customMetrics(
+                0, "ThroughputBenchmark.oneWay", Map.of("transport", "tcp-nio"), 5, Map.of("goodput", 0.0));
+
+        assertThat(firstRowValidity().kinds()).contains(FindingKind.NO_SAMPLES);
     }
 }

@@ -102,7 +102,10 @@ public abstract class SimulatedServersParams extends PinnedBenchmark {
                 .toSeconds();
         final List<SecondaryMetric> metrics = new ArrayList<>(List.of(
                 SecondaryMetric.mean(
-                        BalancingSuites.MEAN_RESPONSE_TIME, result.latencies().meanNs()),
+                        BalancingSuites.MEAN_RESPONSE_TIME,
+                        result.latencies().count() == 0
+                                ? Double.NaN
+                                : result.latencies().meanNs()),
                 SecondaryMetric.mean(Metrics.STANDING_QUEUE, result.standingQueueFraction()),
                 SecondaryMetric.mean("balancing:scheduleLag", loop.scheduleLagNs(), "ns")));
         if (settings.fault() == ServerFault.NONE) { // both assume equal servers
