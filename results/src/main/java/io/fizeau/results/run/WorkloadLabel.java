@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Describes the messages of a row for headings, such as {@code 200 B requests, 4 KiB responses}. Stateless. */
 public final class WorkloadLabel {
-    /** The parameter with a size distribution or {@code trace:HASH:ROWS}; absent if all messages have one size. */
+    /** The parameter with a size distribution or {@code trace:HASH:ROWS[:FILE_ROWS]}; absent if all messages have one size. */
     public static final String WORKLOAD = "workload";
 
     /** The parameter with the content hash of the sample files; absent for incompressible bytes. */
@@ -28,7 +28,7 @@ public final class WorkloadLabel {
 
     private static final String RANGE = "(\\d{1,9}(?:-\\d{1,9})?)";
     private static final Pattern COMPONENT = Pattern.compile(RANGE + "(?:/" + RANGE + ")?(?:@([\\d.]+%))?");
-    private static final Pattern TRACE = Pattern.compile("trace:(\\p{XDigit}+):(\\d{1,18})");
+    private static final Pattern TRACE = Pattern.compile("trace:(\\p{XDigit}+):(\\d{1,18})(?::(\\d{1,18}))?");
 
     private WorkloadLabel() {}
 
@@ -70,7 +70,10 @@ public final class WorkloadLabel {
     private static String workload(final String text) {
         final Matcher trace = TRACE.matcher(text);
         if (trace.matches()) {
-            return "trace " + trace.group(1) + " (" + NumberFormats.pluralize(Long.parseLong(trace.group(2)), "row")
+            return "trace " + trace.group(1) + " ("
+                    + (trace.group(3) == null
+                            ? NumberFormats.pluralize(Long.parseLong(trace.group(2)), "row")
+                            : "first " + trace.group(2) + " of " + trace.group(3) + " rows")
                     + ')';
         }
         final String[] sizesAndSeed = text.split(":", 2);

@@ -13,10 +13,10 @@ import java.util.OptionalLong;
  * not allocate. After its last row, the trace repeats. Immutable.
  *
  * <p>Times are scaled to a mean rate, so a speed and an offered rate are the same setting. One pass takes
- * {@code rows / rate} seconds, and the first row follows its start by half a mean interval.
+ * {@code rows / rate} seconds, and starts with the first row. Of a long file, the records hold only the excerpt that is replayed.
  */
 public final class ReplayTrace implements MessageSizes {
-    /** The prefix of the parameter value {@code trace:HASH:ROWS}. */
+    /** The prefix of the parameter value {@code trace:HASH:ROWS}, which an excerpt continues with {@code :FILE_ROWS}. */
     static final String PARAM_PREFIX = "trace:";
 
     /** The length of a big-endian record: the offset from the first row in ns, the request size, the response size. */
@@ -31,11 +31,13 @@ public final class ReplayTrace implements MessageSizes {
 
     private final ByteBuffer records;
     private final int rowCount;
+    private final long fileRowCount;
     private final TraceStatistics statistics = new TraceStatistics();
     private final SizeBounds bounds;
 
     /** Reads every record, which also takes the page faults before the measurement. */
-    private ReplayTrace(final ByteBuffer records) {
+    private ReplayTrace(final ByteBuffer records, final long fileRowCount) {
+        this.fileRowCount = fileRowCount;
         this.records = records;
         this.rowCount = records.capacity() / RECORD_BYTES;
         for (int row = 0; row < rowCount; row++) {
@@ -47,11 +49,14 @@ public final class ReplayTrace implements MessageSizes {
     /**
      * Maps a file of records.
      *
+     * @param workloadParam its {@link TraceFile#workloadParam()}.
      * @throws TransportException if it cannot be read.
      */
-    public static ReplayTrace map(final Path file) {
+    public static ReplayTrace map(final Path file, final String workloadParam) {
         try (FileChannel channel = FileChannel.open(file)) {
-            return new ReplayTrace(channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()));
+            return new ReplayTrace(
+                    channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()),
+                    Long.parseLong(workloadParam.substring(workloadParam.lastIndexOf(':') + 1)));
         } catch (final IOException e) {
             throw TransportException.badRequest("cannot map the converted trace: " + e, e);
         }
@@ -61,7 +66,7 @@ public final class ReplayTrace implements MessageSizes {
     public static OptionalLong rowCountOf(final Map<String, String> params) {
         final String workload = params.getOrDefault(Workload.SIZES_PARAM, Workload.NO_SIZES);
         return workload.startsWith(PARAM_PREFIX)
-                ? OptionalLong.of(Long.parseLong(workload.substring(workload.lastIndexOf(':') + 1)))
+                ? OptionalLong.of(Long.parseLong(workload.split(":", -1)[2]))
                 : OptionalLong.empty();
     }
 
@@ -73,9 +78,8 @@ public final class ReplayTrace implements MessageSizes {
     /** Returns the intended send time of a message in nanoseconds since the start, at the given mean rate. */
     public long offsetNs(final long sequence, final double ratePerSecond) {
         final long passes = sequence / rowCount;
-        final double meanIntervals = passes * rowCount
-                + 0.5
-                + (double) records.getLong(position(sequence)) / statistics.durationNs() * rowCount;
+        final double meanIntervals =
+                passes * rowCount + (double) records.getLong(position(sequence)) / statistics.durationNs() * rowCount;
         return (long) (meanIntervals * NS_PER_SECOND / ratePerSecond);
     }
 
@@ -108,6 +112,11 @@ public final class ReplayTrace implements MessageSizes {
                     Math.max(busyUntilNs, (double) offsetNs(sequence, ratePerSecond)) + NS_PER_SECOND / ratePerSecond;
         }
         return (long) Math.max(0, (busyUntilNs - endNs) / NS_PER_SECOND * ratePerSecond);
+    }
+
+    /** Returns the fraction of the file's rows that a number of messages cover. Above 1, it is the number of passes over the whole file. */
+    public double replayedFraction(final long messageCount) {
+        return (double) (rowCount < fileRowCount ? Math.min(messageCount, rowCount) : messageCount) / fileRowCount;
     }
 
     /** Returns the speed at a mean rate, where 1 is the recorded speed. */

@@ -3,19 +3,23 @@ package io.fizeau.bench.common.workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The positions of a trace's columns, from 0.
  *
  * @param count the number of columns, with those that are not read.
  * @param timeDigits the decimal places of the time that make a nanosecond: 9 for seconds.
+ * @param hasTimeUnit whether the heading names that unit.
  */
-record TraceColumns(int time, int request, int response, int count, int timeDigits) {
+record TraceColumns(int time, int request, int response, int count, int timeDigits, boolean hasTimeUnit) {
     /** The columns of a trace without a header. */
-    static final TraceColumns DEFAULT = new TraceColumns(0, 1, 2, 3, 9);
+    static final TraceColumns DEFAULT = new TraceColumns(0, 1, 2, 3, 9, false);
 
     private static final List<String> NAMES = List.of("time", "request", "response");
 
@@ -25,11 +29,21 @@ record TraceColumns(int time, int request, int response, int count, int timeDigi
             Pattern.compile("(?!.*(time|\\bid\\b)).*\\breq.*"),
             Pattern.compile("(?!.*(time|\\bid\\b|code|status)).*\\b(resp|repl).*"));
 
-    /** The words for ns, us and ms. */
+    /** For each of the names, the headings that mean it for certain: the name with its unit. */
+    private static final List<Pattern> WITH_UNIT = List.of(
+            Pattern.compile("time (in )?([num]?s|[num]?secs?|(nano|micro|milli)? ?seconds|nanos|micros|millis)"),
+            Pattern.compile("request( size)?( in)?( bytes)?"),
+            Pattern.compile("response( size)?( in)?( bytes)?"));
+
+    /** The headings of a point in time, which precede those of a log's durations, such as {@code IdleTime}. */
+    private static final Pattern TIMESTAMP = Pattern.compile("(time ?stamp|ts|epoch)\\b.*");
+
+    /** The words for ns, us, ms and s. */
     private static final List<Pattern> TIME_UNITS = List.of(
             Pattern.compile("(\\b|time|stamp)(ns|nsecs?)\\b|nano"),
             Pattern.compile("(\\b|time|stamp)(us|usecs?)\\b|micro"),
-            Pattern.compile("(\\b|time|stamp)(ms|msecs?)\\b|milli"));
+            Pattern.compile("(\\b|time|stamp)(ms|msecs?)\\b|milli"),
+            Pattern.compile("\\b(s|secs?|seconds)\\b"));
 
     /** The {@code msec} of nginx is in seconds, despite its name. */
     private static final Pattern UNCLEAR_UNIT =
@@ -83,11 +97,16 @@ record TraceColumns(int time, int request, int response, int count, int timeDigi
                         + ": convert or rename it");
             }
         }
-        final int unit = IntStream.range(0, TIME_UNITS.size())
+        final OptionalInt unit = IntStream.range(0, TIME_UNITS.size())
                 .filter(i -> TIME_UNITS.get(i).matcher(words.get(columns[0])).find())
-                .findFirst()
-                .orElse(TIME_UNITS.size());
-        return new TraceColumns(columns[0], columns[1], columns[2], header.size(), 3 * unit);
+                .findFirst();
+        return new TraceColumns(
+                columns[0],
+                columns[1],
+                columns[2],
+                header.size(),
+                unit.isPresent() ? 3 * unit.getAsInt() : DEFAULT.timeDigits,
+                unit.isPresent());
     }
 
     /** Returns the words of a heading in lower case, separated by spaces. */
@@ -98,14 +117,19 @@ record TraceColumns(int time, int request, int response, int count, int timeDigi
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the only column with the exact name, or else the only one that may mean it, or else -1. */
+    /** Returns the column whose heading fits a role best, or -1 if none fits, or several fit equally well. */
     private static int find(final List<String> words, final int role) {
-        final boolean hasExactName = words.contains(NAMES.get(role));
-        final int[] matches = IntStream.range(0, words.size())
-                .filter(i -> hasExactName
-                        ? words.get(i).equals(NAMES.get(role))
-                        : HEADINGS.get(role).matcher(words.get(i)).matches())
-                .toArray();
+        final int[] matches = Stream.<Predicate<String>>of(
+                        NAMES.get(role)::equals,
+                        WITH_UNIT.get(role).asMatchPredicate(),
+                        TIMESTAMP.asMatchPredicate().and(any -> role == 0),
+                        HEADINGS.get(role).asMatchPredicate())
+                .map(fits -> IntStream.range(0, words.size())
+                        .filter(i -> fits.test(words.get(i)))
+                        .toArray())
+                .filter(columns -> columns.length > 0)
+                .findFirst()
+                .orElse(new int[0]);
         return matches.length == 1 && IntStream.range(0, role).noneMatch(other -> find(words, other) == matches[0])
                 ? matches[0]
                 : -1;

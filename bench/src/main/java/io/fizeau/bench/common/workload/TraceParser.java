@@ -45,6 +45,8 @@ public final class TraceParser {
 
     private final Path path;
     private final long spreadNs;
+    private final long limitNs;
+    private final long maxRows;
     private final OutputStream records;
     /** The request and response sizes of the rows at the latest time, which are not written yet. */
     private final IntArrayList pendingSizes = new IntArrayList();
@@ -57,6 +59,7 @@ public final class TraceParser {
     private long lineNumber = 1;
     private TraceColumns columns = TraceColumns.DEFAULT;
     private boolean hasHeader;
+    private boolean hasReachedLimit;
     private boolean hasDecimalComma;
     private long rowCount;
     private long firstTimeNs;
@@ -65,7 +68,10 @@ public final class TraceParser {
     private long largestMessageLine;
     private long paddedRowCount;
 
-    private TraceParser(final Path path, final long spreadNs, final OutputStream records) {
+    private TraceParser(
+            final Path path, final long spreadNs, final long limitNs, final long maxRows, final OutputStream records) {
+        this.limitNs = limitNs;
+        this.maxRows = maxRows;
         this.spreadNs = spreadNs;
         this.path = path;
         this.records = records;
@@ -80,11 +86,17 @@ public final class TraceParser {
      *     a malformed row.
      */
     public static TraceFile parse(final Path path, final long spreadNs, final OutputStream records) {
+        return parse(path, spreadNs, Long.MAX_VALUE, Long.MAX_VALUE, records);
+    }
+
+    /** Reads a trace as if it ended at the limits of {@link TraceFile#excerpt}. */
+    static TraceFile parse(
+            final Path path, final long spreadNs, final long limitNs, final long maxRows, final OutputStream records) {
         if (!Files.isRegularFile(path)) {
             throw TransportException.badRequest("--replay " + path + " is not a file");
         }
         try (InputStream input = Files.newInputStream(path)) {
-            return new TraceParser(path, spreadNs, records).parse(input);
+            return new TraceParser(path, spreadNs, limitNs, maxRows, records).parse(input);
         } catch (final IOException e) {
             throw TransportException.badRequest("cannot convert the trace " + path + ": " + e, e);
         }
@@ -106,7 +118,9 @@ public final class TraceParser {
         final CsvParser parser = new CsvParser(settings);
         try {
             parser.beginParsing(input);
-            for (String[] fields = parser.parseNext(); fields != null; fields = parser.parseNext()) {
+            for (String[] fields = parser.parseNext();
+                    fields != null && !hasReachedLimit;
+                    fields = parser.parseNext()) {
                 hasDecimalComma = lineNumber > 1
                         ? hasDecimalComma
                         : parser.getDetectedFormat().isDelimiter(';');
@@ -124,7 +138,15 @@ public final class TraceParser {
         if (latestOffsetNs == 0) {
             throw TransportException.badRequest(path + ": a trace needs at least two rows with different times");
         }
-        return new TraceFile(path, spreadNs, ContentId.of(digest), statistics, largestMessageLine, paddedRowCount);
+        return new TraceFile(
+                path,
+                spreadNs,
+                ContentId.of(digest),
+                statistics,
+                statistics,
+                columns.hasTimeUnit(),
+                largestMessageLine,
+                paddedRowCount);
     }
 
     private void onFields(final String[] fields) throws IOException {
@@ -190,6 +212,11 @@ public final class TraceParser {
         final long offsetNs = timeNs - firstTimeNs;
         if (offsetNs < latestOffsetNs) {
             throw error("the time is earlier than that of the previous row; sort the rows with 'sort -g'");
+        }
+        if (latestOffsetNs > 0 && offsetNs > latestOffsetNs && (offsetNs >= limitNs || rowCount >= maxRows)) {
+            writePendingRows(Math.min(spreadNs, offsetNs - latestOffsetNs));
+            hasReachedLimit = true;
+            return;
         }
         if (rowCount == ReplayTrace.MAX_ROWS) {
             throw error("a trace may have at most " + ReplayTrace.MAX_ROWS + " rows; shorten it with 'head'");

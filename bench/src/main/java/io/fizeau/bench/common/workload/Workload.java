@@ -41,9 +41,11 @@ public record Workload(Optional<MessageSizes> sizes, Optional<SamplePayload> sam
 
     private static MessageSizes parseSizes(final String sizes) {
         return sizes.startsWith(ReplayTrace.PARAM_PREFIX)
-                ? ReplayTrace.map(BenchProperties.replayFile()
-                        .orElseThrow(() -> TransportException.badRequest(
-                                "this JVM has no trace: start it with 'fizeau run --replay FILE'")))
+                ? ReplayTrace.map(
+                        BenchProperties.replayFile()
+                                .orElseThrow(() -> TransportException.badRequest(
+                                        "this JVM has no trace: start it with 'fizeau run --replay FILE'")),
+                        sizes)
                 : SizeDistribution.parse(sizes);
     }
 

@@ -1,18 +1,15 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.common.workload.TraceStatistics;
-import io.fizeau.bench.coordinator.plan.PlannedSizes;
 import io.fizeau.bench.coordinator.plan.PlannedWorkload;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
-import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.results.document.NumberFormats;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /** The lines of a plan about its trace and its samples. Stateless. */
 final class WorkloadText {
@@ -31,7 +28,7 @@ final class WorkloadText {
                     + NumberFormats.count(ratePerSecond) + " msg/s), max gap "
                     + NumberFormats.duration((double) file.statistics().maxGapNs()) + ", max message "
                     + file.statistics().bounds().maxBytes() + " B");
-            lines.addAll(timestampNotes(file.statistics(), hasSpeed));
+            lines.addAll(timestampNotes(file, hasSpeed));
             if (file.paddedRowCount() > 0) {
                 lines.add("Note: sizes below the header's " + BenchmarkFrame.HEADER_BYTES + " B are padded in "
                         + NumberFormats.pluralize(file.paddedRowCount(), "row"));
@@ -43,7 +40,8 @@ final class WorkloadText {
     }
 
     /** Returns the lines of the plan that question the resolution or the unit of a trace's times. */
-    private static List<String> timestampNotes(final TraceStatistics statistics, final boolean hasSpeed) {
+    private static List<String> timestampNotes(final TraceFile file, final boolean hasSpeed) {
+        final TraceStatistics statistics = file.statistics();
         final List<String> notes = new ArrayList<>();
         if (statistics.isCoarse()) {
             notes.add("Warning: the timestamps have a resolution of "
@@ -52,28 +50,35 @@ final class WorkloadText {
                     + " of the rows are sent in bursts; --spread distributes them");
         }
         if (!hasSpeed
-                && statistics.durationNs() >= LONG_TRACE_NS
-                && (statistics.resolutionNs() % SECOND_NS == 0 || statistics.ratePerSecond() < 1)) {
-            notes.add("Note: times are read as seconds; if they are milliseconds, add --speed 1000");
+                && !file.hasTimeUnit()
+                && file.fileStatistics().durationNs() >= LONG_TRACE_NS
+                && (file.fileStatistics().resolutionNs() % SECOND_NS == 0 || statistics.ratePerSecond() < 1)) {
+            notes.add("Note: times are read as seconds; if they are milliseconds, name their column time_ms");
         }
         return notes;
     }
 
-    /** Returns a line of the plan for each rate at which a fork covers only part of the trace. */
+    /** Returns a line of the plan if the forks replay only an excerpt of the trace. */
     static List<String> coverageNotes(final SuitePlan plan) {
-        final Set<String> notes = new LinkedHashSet<>();
-        for (final PlannedSizes traceSizes : plan.workload().sizes()) {
-            for (final PlannedRow row : plan.rows()) {
-                final Duration time = traceSizes.replayTime(
-                        Objects.requireNonNull(row.params().get("rate")));
-                final long iterationNs = plan.timing(row).measurementTime().toNanos();
-                if (time.toNanos() > iterationNs) {
-                    notes.add("Note: a fork replays the first " + NumberFormats.duration((double) iterationNs) + " of "
-                            + NumberFormats.duration((double) time.toNanos()) + "; to replay all, add '-- -r "
-                            + time.plusMillis(999).toSeconds() + "s' or raise --speed");
-                }
-            }
-        }
-        return List.copyOf(notes);
+        return plan.workload().trace().filter(TraceFile::isExcerpt).stream()
+                .map(trace ->
+                        "Note: a fork replays the first " + trace.statistics().rowCount() + " of "
+                                + trace.fileStatistics().rowCount() + " rows; to replay all, add '-- -r "
+                                + wholeReplaySeconds(plan, trace) + "s' or raise --speed")
+                .toList();
+    }
+
+    /** Returns the time in which the slowest row would replay the whole file. */
+    private static long wholeReplaySeconds(final SuitePlan plan, final TraceFile trace) {
+        final double minRate = plan.rows().stream()
+                .mapToDouble(row ->
+                        Arrivals.parseRate(Objects.requireNonNull(row.params().get("rate"))))
+                .min()
+                .orElseThrow();
+        final TraceStatistics file = trace.fileStatistics();
+        // At the same speed, the whole file has another mean rate than its excerpt. The time suffices for --rates too.
+        final double rateAtSameSpeed =
+                minRate * file.ratePerSecond() / trace.statistics().ratePerSecond();
+        return (long) Math.ceil((float) (file.rowCount() / Math.min(minRate, rateAtSameSpeed)));
     }
 }

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.plan;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PAYLOAD;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPEED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPREAD;
@@ -9,17 +10,21 @@ import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.SizeDistribution;
 import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.common.workload.TraceParser;
+import io.fizeau.bench.common.workload.TraceStatistics;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.results.document.NumberFormats;
 import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * The workload options of an experiment, beyond plain message sizes. Immutable.
@@ -62,6 +67,27 @@ public record PlannedWorkload(List<PlannedSizes> sizes, Optional<TraceFile> trac
         return TraceParser.parse(file, recorded.statistics().resolutionNs(), OutputStream.nullOutputStream());
     }
 
+    /**
+     * Returns a copy whose trace is the excerpt that the slowest row replays in a time. The trace's mean rate and duration are then
+     * those of what is measured. Faster rows repeat the excerpt, so all rows send the same messages.
+     */
+    PlannedWorkload replayedWithin(final Duration time, final Experiment experiment) {
+        final OptionalDouble minRate = experiment.get(RATES).stream()
+                .mapToDouble(rate -> ExperimentException.attributeTo(RATES.name(), () -> Arrivals.parseRate(rate)))
+                .min();
+        final double minSpeed = experiment.get(SPEED).stream()
+                .mapToDouble(PlannedWorkload::parseSpeed)
+                .min()
+                .orElse(1);
+        final double timeNs = (double) time.toNanos();
+        final TraceFile excerpt = ExperimentException.attributeTo(
+                REPLAY.name(),
+                () -> minRate.isPresent()
+                        ? trace.orElseThrow().excerpt(Long.MAX_VALUE, Math.round(minRate.getAsDouble() * timeNs / 1e9))
+                        : trace.orElseThrow().excerpt(Math.round(minSpeed * timeNs), Long.MAX_VALUE));
+        return new PlannedWorkload(List.of(PlannedSizes.of(excerpt)), Optional.of(excerpt), samples);
+    }
+
     /** Returns the offered rates: the selected ones, or else the trace's mean rate at each speed. */
     List<String> rates(final List<String> selectedRates, final List<String> speeds) {
         SPEED.rejectIf(
@@ -75,12 +101,16 @@ public record PlannedWorkload(List<PlannedSizes> sizes, Optional<TraceFile> trac
                 : speeds.stream().map(this::rateAt).toList();
     }
 
-    private String rateAt(final String speed) {
+    private static double parseSpeed(final String speed) {
         if (!speed.matches("\\d{1,9}(\\.\\d{1,9})?")) {
             throw new ExperimentException(SPEED.name(), "--speed " + speed + " is not a factor, such as 0.5 or 10");
         }
-        final double rate =
-                Double.parseDouble(speed) * trace.orElseThrow().statistics().ratePerSecond();
+        return Double.parseDouble(speed);
+    }
+
+    private String rateAt(final String speed) {
+        final TraceStatistics statistics = trace.orElseThrow().statistics();
+        final double rate = parseSpeed(speed) * statistics.ratePerSecond();
         final String text = BigDecimal.valueOf(rate)
                 .round(RATE_PRECISION)
                 .stripTrailingZeros()
@@ -88,7 +118,9 @@ public record PlannedWorkload(List<PlannedSizes> sizes, Optional<TraceFile> trac
         if (rate < Arrivals.MIN_RATE_PER_SECOND || rate > Arrivals.MAX_RATE_PER_SECOND) {
             throw new ExperimentException(
                     SPEED.name(),
-                    "--speed " + speed + " gives " + text + " msg/s, but the rate must be from 0.001 to 10^9");
+                    "--speed " + speed + " gives " + text + " msg/s, but the rate must be from 0.001 to 10^9; the "
+                            + statistics.rowCount() + " rows to replay have gaps of up to "
+                            + NumberFormats.duration((double) statistics.maxGapNs()));
         }
         return text;
     }

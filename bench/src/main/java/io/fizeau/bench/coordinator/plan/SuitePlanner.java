@@ -11,6 +11,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
+import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
@@ -36,6 +37,7 @@ import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.LinkKind;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -103,8 +105,27 @@ public final class SuitePlanner implements RowCatalog {
     /** Returns a plan with at least one row for every selected suite, transport and variant. */
     @Override
     public SuitePlan plan(final Experiment experiment, final RoundPolicy policy, final HostCapabilities host) {
+        // A sweep lengthens each step to cover the trace.
+        if (!workload.hasTrace() || experiment.kind() == ExperimentKind.SWEEP) {
+            return plan(experiment, policy, host, workload);
+        }
+        // The times depend on the excerpt, unless the user has set them. Then the excerpt depends on them.
+        final SuitePlan draft =
+                plan(experiment, policy, host, workload.replayedWithin(TimingRules.MAX_REPLAY_TIME, experiment));
+        final Duration time = draft.rows().stream()
+                .map(row -> draft.timing(row).measurementTime())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        return plan(experiment, policy, host, workload.replayedWithin(time, experiment));
+    }
+
+    private SuitePlan plan(
+            final Experiment experiment,
+            final RoundPolicy policy,
+            final HostCapabilities host,
+            final PlannedWorkload replayed) {
         final PerLinkResolver links = new PerLinkResolver(experiment, host);
-        final SuiteRequest request = SuiteRequest.of(experiment, policy, host, workload, links);
+        final SuiteRequest request = SuiteRequest.of(experiment, policy, host, replayed, links);
         final List<SelectedBenchmark> benchmarks = selectBenchmarks(request, links);
         final PlanValidation validation = new PlanValidation(request, benchmarks);
         validation.checkSupport();
@@ -159,7 +180,7 @@ public final class SuitePlanner implements RowCatalog {
                                         .equals(transport.spec().text())))
                         .toList(),
                 link,
-                workload,
+                replayed,
                 slices,
                 forks,
                 request.isRemote() || request.usesHosts() ? Map.of() : threads(rows, registry),

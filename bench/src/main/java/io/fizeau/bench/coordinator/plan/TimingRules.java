@@ -47,7 +47,7 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
     private static final long WARM_UP_LIMIT_FACTOR = 10;
 
     /** The time up to which an iteration is lengthened to cover a whole trace. */
-    private static final Duration MAX_REPLAY_TIME = Duration.ofSeconds(30);
+    static final Duration MAX_REPLAY_TIME = Duration.ofSeconds(30);
 
     /** The time up to which an iteration is lengthened for the samples of a latency limit. */
     private static final Duration MAX_SAMPLE_TIME = Duration.ofMinutes(2);

@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.runner;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.TraceFile;
-import io.fizeau.bench.common.workload.TraceParser;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.process.DetachedShell;
@@ -43,7 +42,7 @@ public final class WorkloadFiles implements AutoCloseable {
     public void add(final TraceFile trace) {
         try (OutputStream records =
                 new BufferedOutputStream(Files.newOutputStream(directory().resolve(TRACE)))) {
-            if (!TraceParser.parse(trace.path(), trace.spreadNs(), records).id().equals(trace.id())) {
+            if (!trace.convertTo(records)) {
                 throw TransportException.badRequest(trace.path() + " changed while it was read: start the run again");
             }
         } catch (final IOException e) {

@@ -60,7 +60,7 @@ class TraceParserTest {
     void shouldKeepTheGapsScaleThemToTheRateAndRepeat() throws IOException {
         TraceFile file = parse("\uFEFFtime,request,response\r\n# Unix times\r\n1767225600.5,100,0\r\n\r\n"
                 + "1767225600.501, 200, 9000\r\n1767225600.520,9000,300");
-        ReplayTrace trace = ReplayTrace.map(directory.resolve("records"));
+        ReplayTrace trace = ReplayTrace.map(directory.resolve("records"), file.workloadParam());
 
         assertThat(file.paddedRowCount()).isEqualTo(1);
         assertThat(file.largestMessageLine()).isEqualTo(5);
@@ -70,7 +70,7 @@ class TraceParserTest {
         assertThat(trace.offsetNs(2, 200) - trace.offsetNs(0, 200)).isCloseTo(10 * MS, within(2L));
         assertThat(trace.offsetNs(4, 100) - trace.offsetNs(1, 100)).isCloseTo(30 * MS, within(2L));
         assertThat(trace.countWithin(10 * MS, 100)).isEqualTo(2);
-        assertThat(trace.countWithin(60 * MS, 100)).isEqualTo(6);
+        assertThat(trace.countWithin(59 * MS, 100)).isEqualTo(6);
         assertThat(trace.responseBytes(0)).isEqualTo(32);
         assertThat(trace.requestBytes(4)).isEqualTo(200);
     }
@@ -121,5 +121,36 @@ class TraceParserTest {
     @Test
     void shouldRejectAFileWithoutLines() {
         assertThatThrownBy(() -> parse("0".repeat(5_000))).hasMessageContaining("t.csv:1: the row exceeds");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "time_ms,elapsed,response,request,IdleTime",
+                "timeStamp (ms),elapsed,response,request,IdleTime",
+                "Time [ms],request_count,response_bytes,request_bytes,connect_time"
+            })
+    void shouldPreferTheHeadingThatFitsBest(String header) throws IOException {
+        String id = parse("0,120,900\n0.01,120,900\n").id();
+
+        assertThat(parse(header + "\n1700000000000,12,900,120,0\n1700000000010,11,900,120,0\n")
+                        .id())
+                .isEqualTo(id);
+    }
+
+    @Test
+    void shouldReplayAnExcerptFromItsFirstRowAtItsOwnRate() throws IOException {
+        TraceFile excerpt =
+                parse("0,64,64\n0.01,64,64\n0.01,64,64\n36000,9000,64\n").excerpt(Long.MAX_VALUE, 2);
+        try (OutputStream records = Files.newOutputStream(directory.resolve("records"))) {
+            assertThat(excerpt.convertTo(records)).isTrue();
+        }
+        ReplayTrace trace = ReplayTrace.map(directory.resolve("records"), excerpt.workloadParam());
+
+        assertThat(trace.statistics().ratePerSecond()).isEqualTo(150);
+        assertThat(trace.bounds().maxBytes()).isEqualTo(64);
+        assertThat(trace.offsetNs(0, 150)).isZero();
+        assertThat(trace.offsetNs(3, 150)).isCloseTo(20 * MS, within(2L));
+        assertThat(trace.replayedFraction(30)).isEqualTo(0.75);
     }
 }

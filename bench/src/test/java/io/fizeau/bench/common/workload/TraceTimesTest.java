@@ -44,8 +44,7 @@ class TraceTimesTest {
     void shouldSpreadEqualTimesOverTheResolution() throws IOException {
         ReplayTrace spread = trace(row -> Math.floorDiv(row, 1_000), SECOND_NS);
 
-        assertThat(IntStream.range(0, 3_000))
-                .allMatch(row -> Math.abs(spread.offsetNs(row, 1_000) - (row + 0.5) * 1e6) < 2);
+        assertThat(IntStream.range(0, 3_000)).allMatch(row -> Math.abs(spread.offsetNs(row, 1_000) - row * 1e6) < 2);
     }
 
     @Test
@@ -63,9 +62,10 @@ class TraceTimesTest {
                         .mapToObj(row -> seconds.applyAsDouble(row) + ",200,4096")
                         .toList());
         Path records = Files.createTempFile(directory, "trace", ".bin");
+        String param;
         try (OutputStream out = Files.newOutputStream(records)) {
-            TraceParser.parse(csv, spreadNs, out);
+            param = TraceParser.parse(csv, spreadNs, out).workloadParam();
         }
-        return ReplayTrace.map(records);
+        return ReplayTrace.map(records, param);
     }
 }

@@ -78,7 +78,7 @@ class WorkloadOptionsTest {
                 .contains("(4 rows) 2/s", "1 x 2 s measurement", "not sliced")
                 .doesNotContain("a fork replays");
         assertThat(dryRun("run " + experiment + " --speed 0.1").plan())
-                .contains("a fork replays the first 30.0 s of 40.0 s", "-r 40s");
+                .contains("a fork replays the first 3 of 4 rows", "-r 40s");
     }
 
     @Test
@@ -91,6 +91,36 @@ class WorkloadOptionsTest {
         assertThat(dryRun("run --replay HOME/log.csv --spread").plan())
                 .contains("(100 msg/s)")
                 .doesNotContain("resolution");
-        assertThat(dryRun("run --replay HOME/ms.csv").plan()).contains("--speed 1000");
+        assertThat(dryRun("run --replay HOME/ms.csv").plan()).contains("time_ms");
+        for (String heading : new String[] {"time_ms", "time (s)"}) {
+            Files.writeString(
+                    home.resolve("unit.csv"), heading + ",request,response\n0,64,64\n2000,64,64\n900000,64,64\n");
+            assertThat(dryRun("run --replay HOME/unit.csv --rates 10").plan()).doesNotContain("milliseconds");
+        }
+    }
+
+    /** Each of the two recordings has 1,000 rows in 10 s. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--speed 1 | (first 1000 of 2000 rows) 100/s | 1 x 10 s measurement",
+                "--speed 2,10 | (first 1000 of 2000 rows) 1000/s | 1 x 5 s measurement",
+                "--speed 1 -- -r 2s | (first 200 of 2000 rows) 100/s | 1 x 2 s measurement",
+                "--rounds 4 --duration 12s | (first 300 of 2000 rows) 100/s | 1 x 3 s measurement",
+                "--rates 20 | (first 600 of 2000 rows) 20/s | 1 x 30 s measurement",
+                "--rates 100 | (2000 rows) 100/s | 1 x 20 s measurement"
+            })
+    void shouldTakeTheRateAndTheTimeFromTheExcerptThatIsReplayed(String options, String row, String time)
+            throws IOException {
+        StringBuilder trace = new StringBuilder("time_ms,request,response\n");
+        for (int i = 0; i < 2_000; i++) {
+            trace.append(i * 10 + i / 1_000 * 36_000_000).append(",120,900\n");
+        }
+        Files.writeString(home.resolve("gaps.csv"), trace);
+
+        assertThat(dryRun("run --transports tcp-nio --replay HOME/gaps.csv " + options)
+                        .plan())
+                .contains(row, time);
     }
 }
