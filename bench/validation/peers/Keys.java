@@ -10,6 +10,7 @@ import javax.net.ssl.TrustManagerFactory;
 /** The self-signed certificate in the directory that the property {@code keys} names. */
 record Keys(KeyManagerFactory identity, TrustManagerFactory trust) {
     static Keys load() throws Exception {
+        System.setProperty("jdk.tls.namedGroups", "x25519"); // Fizeau's default; the JDK, Conscrypt and Netty's QUIC read it
         Path directory = Path.of(System.getProperty("keys"));
         char[] password = Files.readString(directory.resolve("password")).strip().toCharArray();
         KeyStore store = KeyStore.getInstance(directory.resolve("identity.p12").toFile(), password);

@@ -22,7 +22,7 @@ import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS configuration shared by all transports: TLS 1.3 only, peer verification against the key directory, and
+ * The TLS configuration shared by all transports: TLS 1.3 only, one {@link NamedGroup}, peer verification against the key directory, and
  * optional client authentication. By default, servers issue no session tickets and resume no sessions, so every handshake has the
  * same cost and no peer is accepted after its certificate has expired.
  *
@@ -52,7 +52,8 @@ public final class TlsContexts {
     /** Only a key of the session cache. Without a dot, it is not sent as a server name. */
     private static final String SESSION_HOST = "fizeau";
 
-    private static final List<Option<?>> OPTIONS = List.of(KeyDirectory.KEYS, PROVIDER, CLIENT_AUTH, RESUME);
+    private static final List<Option<?>> OPTIONS =
+            List.of(KeyDirectory.KEYS, PROVIDER, CLIENT_AUTH, RESUME, NamedGroup.OPTION);
     private static final String PROTOCOL = "TLSv1.3";
     private static final int MAX_TICKET_LIFETIME_SECONDS = Math.toIntExact(TimeUnit.DAYS.toSeconds(7));
     /**
@@ -69,6 +70,7 @@ public final class TlsContexts {
     private final boolean needsClientAuth;
     private final boolean isJdkProvider;
     private final boolean resumes;
+    private final NamedGroup group;
     private final AtomicInteger connectCount = new AtomicInteger();
 
     private TlsContexts(
@@ -76,12 +78,14 @@ public final class TlsContexts {
             final SSLContext clientContext,
             final boolean needsClientAuth,
             final boolean isJdkProvider,
-            final boolean resumes) {
+            final boolean resumes,
+            final NamedGroup group) {
         this.serverContext = resumes ? serverContext : withoutTickets(serverContext);
         this.clientContext = clientContext;
         this.needsClientAuth = needsClientAuth;
         this.isJdkProvider = isJdkProvider;
         this.resumes = resumes;
+        this.group = group;
         clientContext
                 .getClientSessionContext()
                 .setSessionCacheSize(4 * SESSION_COUNT); // Conscrypt gets two tickets each time
@@ -94,13 +98,10 @@ public final class TlsContexts {
 
     /** Checks that the keys are usable or can be created, and that the provider is available. */
     public static Availability availability(final Settings settings) {
-        if (settings.get(PROVIDER) == TlsProvider.CONSCRYPT) {
-            final Availability conscryptAvailability = ConscryptProvider.availability();
-            if (!conscryptAvailability.isAvailable()) {
-                return conscryptAvailability;
-            }
-        }
-        return KeyDirectory.availability(settings);
+        final Availability provider = settings.get(PROVIDER) == TlsProvider.CONSCRYPT
+                ? ConscryptProvider.availability()
+                : NamedGroupParameters.availabilityInJdk(settings.get(NamedGroup.OPTION));
+        return provider.isAvailable() ? KeyDirectory.availability(settings) : provider;
     }
 
     /**
@@ -109,6 +110,10 @@ public final class TlsContexts {
      * @throws TransportException if the keys cannot be created or used, or the provider is missing.
      */
     public static TlsContexts of(final Settings settings) {
+        final NamedGroup group = settings.get(NamedGroup.OPTION);
+        if (settings.get(PROVIDER) == TlsProvider.JDK) {
+            NamedGroupParameters.prepareJdk(group);
+        }
         final KeyDirectory keys = KeyDirectory.openOrCreate(settings);
         final boolean isMutual = settings.get(CLIENT_AUTH);
         final KeyManager[] keyManagers = keys.keyManagers();
@@ -121,7 +126,8 @@ public final class TlsContexts {
                     newContext(provider, isMutual ? keyManagers : new KeyManager[0], trustManagers),
                     isMutual,
                     provider == null,
-                    settings.get(RESUME));
+                    settings.get(RESUME),
+                    group);
         } catch (final GeneralSecurityException e) {
             throw TransportException.badRequest("TLS 1.3 cannot be set up from the " + keys + ": " + e.getMessage(), e);
         }
@@ -144,7 +150,7 @@ public final class TlsContexts {
 
     /** Returns new server parameters: TLS 1.3 only, with client authentication if {@link #CLIENT_AUTH} is set. */
     private SSLParameters serverParameters() {
-        final SSLParameters parameters = clientParameters();
+        final SSLParameters parameters = restrict(new SSLParameters());
         parameters.setUseCipherSuitesOrder(true);
         if (needsClientAuth) {
             parameters.setNeedClientAuth(true);
@@ -152,9 +158,15 @@ public final class TlsContexts {
         return parameters;
     }
 
-    /** Returns new client parameters: TLS 1.3 only. */
+    /** Returns new client parameters: TLS 1.3 only, with one group. */
     SSLParameters clientParameters() {
-        return new SSLParameters(isJdkProvider ? CIPHER_SUITES.clone() : null, new String[] {PROTOCOL});
+        return restrict(new NamedGroupParameters(group));
+    }
+
+    private SSLParameters restrict(final SSLParameters parameters) {
+        parameters.setCipherSuites(isJdkProvider ? CIPHER_SUITES : null);
+        parameters.setProtocols(new String[] {PROTOCOL});
+        return parameters;
     }
 
     /**

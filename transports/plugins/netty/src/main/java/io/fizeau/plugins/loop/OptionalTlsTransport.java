@@ -6,6 +6,7 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.transports.tls.engine.NamedGroup;
 import io.fizeau.transports.tls.engine.TlsContexts;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,8 @@ public abstract class OptionalTlsTransport extends LoopTransport {
     @Override
     public Guarantees guarantees(final Settings settings) {
         // The plaintext baseline of a row states tls=false, and keeps the row's other options.
-        for (final Option<?> option : List.of(TlsContexts.PROVIDER, TlsContexts.CLIENT_AUTH, TlsContexts.RESUME)) {
+        for (final Option<?> option :
+                List.of(TlsContexts.PROVIDER, TlsContexts.CLIENT_AUTH, TlsContexts.RESUME, NamedGroup.OPTION)) {
             if (settings.isExplicit(option) && !settings.isExplicit(TLS)) {
                 throw TransportException.badRequest(name() + ": " + option.name() + " has no effect without tls=true");
             }

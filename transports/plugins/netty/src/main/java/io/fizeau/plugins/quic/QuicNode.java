@@ -12,6 +12,7 @@ import io.fizeau.transports.keys.KeyDirectory;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.quic.BoringSSLContextOption;
 import io.netty.handler.codec.quic.EpollQuicUtils;
 import io.netty.handler.codec.quic.QuicChannelOption;
 import io.netty.handler.codec.quic.QuicClientCodecBuilder;
@@ -131,6 +132,9 @@ final class QuicNode extends LoopNode {
                 clientTls = QuicSslContextBuilder.forClient()
                         .trustManager(trust)
                         .endpointIdentificationAlgorithm(null)
+                        .option(
+                                BoringSSLContextOption.GROUPS,
+                                new String[] {quic.group().standardName()})
                         .applicationProtocols(APPLICATION_PROTOCOL)
                         .build();
             } catch (final GeneralSecurityException e) {

@@ -1,5 +1,6 @@
 package io.fizeau.plugins.quic;
 
+import io.fizeau.transports.tls.engine.NamedGroup;
 import java.time.Duration;
 
 /**
@@ -18,4 +19,5 @@ record QuicSettings(
         int sendBufferBytes,
         String congestionControl,
         boolean usesGso,
-        Duration liveness) {}
+        Duration liveness,
+        NamedGroup group) {}

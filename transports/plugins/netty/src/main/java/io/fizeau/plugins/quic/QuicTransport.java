@@ -17,6 +17,7 @@ import io.fizeau.plugins.loop.IoType;
 import io.fizeau.plugins.loop.LoopTransport;
 import io.fizeau.plugins.loop.NativeLibrary;
 import io.fizeau.transports.keys.KeyDirectory;
+import io.fizeau.transports.tls.engine.NamedGroup;
 import io.netty.handler.codec.quic.Quic;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +88,8 @@ public final class QuicTransport extends LoopTransport {
                 CONGESTION_CONTROL,
                 GSO,
                 LIVENESS,
-                KeyDirectory.KEYS));
+                KeyDirectory.KEYS,
+                NamedGroup.OPTION));
         return List.copyOf(options);
     }
 
@@ -175,7 +177,8 @@ public final class QuicTransport extends LoopTransport {
                         settings.get(SEND_BUFFER),
                         settings.get(CONGESTION_CONTROL).name(),
                         settings.get(GSO),
-                        settings.get(LIVENESS)),
+                        settings.get(LIVENESS),
+                        settings.get(NamedGroup.OPTION)),
                 KeyDirectory.openOrCreate(settings),
                 context);
     }
