@@ -71,9 +71,12 @@ public final class AeronIpc extends AeronTransport {
 
     @Override
     int preferredTermBytes(final int messageBytes) {
-        return messageBytes <= SMALL_MESSAGE_BYTES
-                ? SMALL_MESSAGE_TERM_BYTES
-                : Configuration.TERM_BUFFER_IPC_LENGTH_DEFAULT;
+        return messageBytes <= SMALL_MESSAGE_BYTES ? SMALL_MESSAGE_TERM_BYTES : defaultTermBytes();
+    }
+
+    @Override
+    int defaultTermBytes() {
+        return Configuration.TERM_BUFFER_IPC_LENGTH_DEFAULT;
     }
 
     @Override

@@ -70,7 +70,12 @@ abstract class AeronTransport extends BaseTransport {
     abstract Optional<GroupChannels> groupChannels(Settings settings);
 
     /** Returns the term length at which a single connection is as fast as with Aeron's default. */
-    abstract int preferredTermBytes(int messageBytes);
+    int preferredTermBytes(final int messageBytes) {
+        return defaultTermBytes();
+    }
+
+    /** Returns Aeron's default term length. */
+    abstract int defaultTermBytes();
 
     /** Returns the log buffers of both ends of a connection: over UDP, a publication and an image in each direction. */
     final int logsPerConnection() {

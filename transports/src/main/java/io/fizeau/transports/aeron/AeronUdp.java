@@ -274,7 +274,7 @@ public final class AeronUdp extends AeronTransport {
     }
 
     @Override
-    int preferredTermBytes(final int messageBytes) {
+    int defaultTermBytes() {
         return Configuration.TERM_BUFFER_LENGTH_DEFAULT;
     }
 

@@ -5,6 +5,7 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.TransportSpec;
 import io.fizeau.core.settings.Settings;
 import java.util.OptionalInt;
+import java.util.function.ToIntFunction;
 
 /**
  * Sizes Aeron's log buffers for a known load. The default of {@code termLength} suits many connections. But a publisher can be
@@ -36,7 +37,18 @@ public record LogBufferSizing(long spaceBytes, boolean isOverEmulatedLink) {
     /** Returns the spec with {@code termLength}, or unchanged if {@link #termBytes} is empty. */
     public TransportSpec sizedSpec(
             final ConfiguredTransport transport, final int messageBytes, final int connectionCount) {
-        final OptionalInt termBytes = termBytes(transport, messageBytes, connectionCount);
+        return withTerms(transport, termBytes(transport, messageBytes, connectionCount));
+    }
+
+    /**
+     * Returns the spec with Aeron's default term length for one connection, as far as the space allows. With sparse files, that
+     * length decides how many of the first messages take a page fault, whatever their size and rate.
+     */
+    public TransportSpec defaultSpec(final ConfiguredTransport transport, final int messageBytes) {
+        return withTerms(transport, termBytes(transport, messageBytes, 1, AeronTransport::defaultTermBytes));
+    }
+
+    private static TransportSpec withTerms(final ConfiguredTransport transport, final OptionalInt termBytes) {
         return termBytes.isPresent()
                 ? transport.spec().with(AeronTransport.TERM_LENGTH.name(), Integer.toString(termBytes.getAsInt()))
                 : transport.spec();
@@ -64,7 +76,16 @@ public record LogBufferSizing(long spaceBytes, boolean isOverEmulatedLink) {
         return transport.transport() instanceof AeronTransport ? withSparseFiles(transport.spec()) : transport.spec();
     }
 
-    /** Returns the same for a spec of Aeron. */
+    /** Returns whether a spec turns sparse files off, so that a log buffer takes all its space at once. */
+    public static boolean forbidsSparseFiles(final TransportSpec spec) {
+        return ChannelParameters.value(
+                        spec.transport().options().getOrDefault(ChannelParameters.OPTION.name(), ""),
+                        CommonContext.SPARSE_PARAM_NAME)
+                .filter(value -> !Boolean.parseBoolean(value))
+                .isPresent();
+    }
+
+    /** Returns {@link #withSparseFiles(ConfiguredTransport)} for a spec of Aeron. */
     public static TransportSpec withSparseFiles(final TransportSpec spec) {
         final String option = ChannelParameters.OPTION.name();
         final String parameters = spec.transport().options().getOrDefault(option, "");
@@ -83,6 +104,18 @@ public record LogBufferSizing(long spaceBytes, boolean isOverEmulatedLink) {
      * @param messageBytes the length of the largest message.
      */
     OptionalInt termBytes(final ConfiguredTransport transport, final int messageBytes, final int connectionCount) {
+        return termBytes(
+                transport,
+                messageBytes,
+                connectionCount,
+                aeron -> isOverEmulatedLink ? 0 : aeron.preferredTermBytes(messageBytes));
+    }
+
+    private OptionalInt termBytes(
+            final ConfiguredTransport transport,
+            final int messageBytes,
+            final int connectionCount,
+            final ToIntFunction<AeronTransport> sharedBytes) {
         final Settings settings = transport.settings();
         if (!(transport.transport() instanceof AeronTransport aeron) || setsTermLength(settings)) {
             return OptionalInt.empty();
@@ -91,7 +124,7 @@ public record LogBufferSizing(long spaceBytes, boolean isOverEmulatedLink) {
                 ? Math.min(connectionCount, SHARED_GROUP_CONNECTIONS)
                 : connectionCount;
         final long logCount = (long) count * aeron.logsPerConnection();
-        final int preferredBytes = isOverEmulatedLink ? 0 : aeron.preferredTermBytes(messageBytes) / count;
+        final int preferredBytes = sharedBytes.applyAsInt(aeron) / count;
         int termBytes = aeron.resolve(settings).get(AeronTransport.TERM_LENGTH);
         while (termBytes <= preferredBytes / 2
                 && logCount * LogBufferSpace.logBufferBytes(2 * termBytes) <= spaceBytes / FORKS_PER_FILE_SYSTEM) {

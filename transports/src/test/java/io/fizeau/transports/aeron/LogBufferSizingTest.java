@@ -61,6 +61,13 @@ class LogBufferSizingTest {
                 .hasValue(termMib * MIB);
     }
 
+    @ParameterizedTest
+    @CsvSource({"aeron-ipc,32,64", "aeron-ipc,4096,64", "aeron-udp,32,16", "aeron-udp,4194304,32"})
+    void shouldUseAeronsDefaultEvenOverALink(final String spec, final int messageBytes, final int termMib) {
+        assertThat(new LogBufferSizing(AMPLE.spaceBytes(), true).defaultSpec(resolve(spec), messageBytes))
+                .isEqualTo(TransportSpec.parse(spec + "?termLength=" + termMib * MIB));
+    }
+
     @Test
     void shouldReportOnlyTermsThatTheSpaceHasShortened() {
         assertThat(DOCKER.lacksSpace(resolve("aeron-ipc"), 32)).isTrue();
