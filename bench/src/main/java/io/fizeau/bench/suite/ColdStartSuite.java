@@ -5,6 +5,7 @@ import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.ColdStartMetrics;
 import io.fizeau.bench.fork.fixture.ColdStartTrial;
 import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.fork.fixture.Priming;
 import io.fizeau.bench.fork.load.LatencyCourse;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -120,16 +121,12 @@ final class ColdStartSuite extends Suite {
         while (blocks.compareTo(LIMIT.parse(params.getOrDefault(LIMIT.name(), DEFAULT_LIMIT))) > 0) {
             blocks = blocks.dividedBy(10);
         }
-        return SuiteTimes.ANY.withIteration(Collections.max(List.of(ColdStartTrial.MIN_COLD_TIME, blocks))
-                .plus(PAUSE.parse(params.getOrDefault(PAUSE.name(), DEFAULT_PAUSE)))
-                .plus(
-                        transport
-                                        .filter(each -> ColdStartTrial.primesHandshakes(each, path))
-                                        .isPresent()
-                                ? ColdStartTrial.MAX_PRIMING_TIME
-                                : Duration.ZERO)
-                .plus(WARM_TIME)
-                .plus(blocks));
+        return SuiteTimes.ANY
+                .withIteration(Collections.max(List.of(ColdStartTrial.MIN_COLD_TIME, blocks))
+                        .plus(PAUSE.parse(params.getOrDefault(PAUSE.name(), DEFAULT_PAUSE)))
+                        .plus(WARM_TIME)
+                        .plus(blocks))
+                .withRequiredPriming(transport.map(Priming::connectionTime).orElse(Duration.ZERO));
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.fizeau.core.error.TransportException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * An IP endpoint.
@@ -68,9 +68,11 @@ public record HostPort(String host, int port) implements Address {
     /** Returns all addresses of the host in the order of preference, at least one. Blocks and fails as {@link #resolve()} does. */
     public List<InetSocketAddress> resolveAll() {
         try {
-            return Stream.of(InetAddress.getAllByName(host))
-                    .map(address -> new InetSocketAddress(address, port))
-                    .toList();
+            final List<InetSocketAddress> addresses = new ArrayList<>();
+            for (final InetAddress address : InetAddress.getAllByName(host)) {
+                addresses.add(new InetSocketAddress(address, port));
+            }
+            return List.copyOf(addresses);
         } catch (final UnknownHostException e) {
             throw TransportException.badRequest("address " + text() + ": the host '" + host + "' is not known here", e);
         }

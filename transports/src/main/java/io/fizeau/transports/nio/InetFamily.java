@@ -39,12 +39,17 @@ public record InetFamily(String transportName, SocketOptions options) implements
 
     @Override
     public SocketChannel open() throws IOException {
-        return SocketFamily.initialize(SocketChannel.open(), this::configure);
+        return SocketFamily.initialize(SocketChannel.open(), new SocketInitializer<>() {
+            @Override
+            public void initialize(final SocketChannel socket) throws IOException {
+                configure(socket);
+            }
+        });
     }
 
     @Override
     public void configure(final SocketChannel socket) throws IOException {
-        options.applyTo(socket::setOption, socket.supportedOptions());
+        options.applyTo(SocketOptions.SocketOptionSetter.of(socket), socket.supportedOptions());
     }
 
     @Override

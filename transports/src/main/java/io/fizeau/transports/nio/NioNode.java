@@ -270,7 +270,12 @@ final class NioNode implements Node {
         socket.configureBlocking(false);
         final ConnectionChannel channel = stack.channelFactory().newChannel(socket, remoteAddress, listener != null);
         final NioConnection connection = new NioConnection(this, socket, channel, remoteAddress, handler, listener);
-        registry.add(connection, () -> connection.setSelectionKey(socket.register(selector, interestOp, connection)));
+        registry.add(connection, new ConnectionRegistry.SelectorRegistration() {
+            @Override
+            public void register() throws IOException {
+                connection.setSelectionKey(socket.register(selector, interestOp, connection));
+            }
+        });
         return connection;
     }
 
@@ -278,7 +283,9 @@ final class NioNode implements Node {
     void onOpened(final NioConnection connection) {
         pendingConnections.onOpened(connection);
         // Connections that are no longer read directly may have buffered input, so queue them.
-        registry.onOpened(connection).forEach(openConnection -> readyQueue.add(openConnection, false));
+        for (final NioConnection openConnection : registry.onOpened(connection)) {
+            readyQueue.add(openConnection, false);
+        }
     }
 
     void remove(final NioConnection connection) {

@@ -7,8 +7,10 @@ import io.fizeau.core.settings.Settings;
 import io.fizeau.core.settings.StandardOptions;
 import io.fizeau.transports.framing.Framing;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
+import java.nio.channels.NetworkChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -89,6 +91,26 @@ public record SocketOptions(
     public interface SocketOptionSetter {
         /** Sets a socket option. */
         <T> void set(SocketOption<T> option, T value) throws IOException;
+
+        /** Returns the setter of a channel. Unlike a method reference, it generates no class during a JVM's first connect. */
+        static SocketOptionSetter of(final NetworkChannel channel) {
+            return new SocketOptionSetter() {
+                @Override
+                public <T> void set(final SocketOption<T> option, final T value) throws IOException {
+                    channel.setOption(option, value);
+                }
+            };
+        }
+
+        /** Returns the same for a socket. */
+        static SocketOptionSetter of(final Socket socket) {
+            return new SocketOptionSetter() {
+                @Override
+                public <T> void set(final SocketOption<T> option, final T value) throws IOException {
+                    socket.setOption(option, value);
+                }
+            };
+        }
     }
 
     /** Returns all options in display order. */

@@ -50,7 +50,7 @@ public record ForkTiming(
 
     /** Returns the typical time of the priming; zero if the warm-up skips it. */
     public Duration priming() {
-        return Priming.precedes(fixedWarmUp(), warmUpLimit) ? needs.priming() : Duration.ZERO;
+        return needs.isAlwaysPrimed() || Priming.precedes(fixedWarmUp(), warmUpLimit) ? needs.priming() : Duration.ZERO;
     }
 
     /** Returns the number of warm-up and measurement iterations. */

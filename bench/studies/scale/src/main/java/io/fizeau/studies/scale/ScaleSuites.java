@@ -2,6 +2,7 @@ package io.fizeau.studies.scale;
 
 import com.google.auto.service.AutoService;
 import io.fizeau.bench.fork.fixture.NetworkPath;
+import io.fizeau.bench.fork.fixture.Priming;
 import io.fizeau.bench.fork.fixture.ThreadLayout;
 import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.fixture.TrialSettings;
@@ -120,7 +121,7 @@ public final class ScaleSuites implements SuiteProvider {
             return super.times(path, params, transport)
                     .withPriming(transport
                             .filter(any -> !descriptor().equals(ECHOING))
-                            .map(ConnectionSetupTrial::primingTime)
+                            .map(Priming::connectionTime)
                             .orElse(Duration.ZERO));
         }
 

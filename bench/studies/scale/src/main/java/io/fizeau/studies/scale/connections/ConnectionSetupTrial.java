@@ -10,7 +10,6 @@ import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.SecondaryMetric;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkFinding;
@@ -37,9 +36,6 @@ public final class ConnectionSetupTrial extends Trial {
 
     private static final int VERIFIED_CONNECTIONS = 20;
 
-    /** Exceeds HotSpot's {@code Tier4InvocationThreshold}, so that C2 has compiled what runs once per connection. */
-    private static final int PRIMING_CONNECTIONS = 6_000;
-
     private static final int PROBE_CONNECTIONS = 3;
     private static final long MIN_PROBE_DELAY_MS = 20;
     private static final long MAX_PROBE_DELAY_MS = 200;
@@ -64,21 +60,15 @@ public final class ConnectionSetupTrial extends Trial {
         this.roundTrips = concurrentSetups == 1 && fixture.network().path().hasDelay() ? probeRoundTrips() : Double.NaN;
     }
 
-    /** Returns the typical time of the connections that precede the warm-up. */
-    public static Duration primingTime(final ConfiguredTransport transport) {
-        return Duration.ofSeconds(transport.guarantees().has(Guarantee.ENCRYPTED) ? 30 : 3);
-    }
-
     /** Returns whether the priming was complete. A fork without a report, as under JMH's own main class, could not mark a cold row. */
     private boolean prime(final IterationParams warmUp) {
         final long fixedMs = warmUp.getCount() * warmUp.getTime().convertTo(TimeUnit.MILLISECONDS);
         final boolean isWanted = Priming.precedes(Duration.ofMillis(fixedMs), BenchProperties.warmUpLimit())
                 || (isEncrypted() && BenchProperties.read().notesFile().isEmpty());
         setupLoad.advance(VERIFIED_CONNECTIONS);
-        final boolean isComplete = fixture.prime(
-                () -> setupLoad.advance(1),
-                PRIMING_CONNECTIONS,
-                primingTime(fixture.transport()).multipliedBy(isWanted ? Priming.MAX_FACTOR : 0));
+        final boolean isComplete = isWanted
+                ? Priming.primeConnections(fixture, () -> setupLoad.advance(1))
+                : fixture.prime(() -> {}, Priming.CONNECTIONS, Duration.ZERO); // complete only without C2
         setupLoad.drain();
         return isComplete;
     }
@@ -157,13 +147,13 @@ public final class ConnectionSetupTrial extends Trial {
     }
 
     private void checkHandshakes(final double resumedFraction) {
-        if (!isPrimed && earlierConnections < PRIMING_CONNECTIONS && isEncrypted()) {
+        if (!isPrimed && earlierConnections < Priming.CONNECTIONS && isEncrypted()) {
             fixture.notes()
                     .add(new ForkFinding(
                             "COLD_HANDSHAKES",
                             ForkImpact.DISTORTION,
                             "not warmed up",
-                            "the warm-up had " + earlierConnections + " of the " + PRIMING_CONNECTIONS
+                            "the warm-up had " + earlierConnections + " of the " + Priming.CONNECTIONS
                                     + " handshakes that the JIT compilers need: "
                                     + (BenchProperties.warmUpLimit().isZero()
                                             ? "use 'fizeau run' without a fixed warm-up"
