@@ -14,7 +14,6 @@ import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.common.usage.WorkTimer;
 import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
-import io.fizeau.bench.protocol.HarnessClasses;
 import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.PortRange;
@@ -227,7 +226,7 @@ public final class ServerThread implements BenchmarkServer {
     @Override
     public void setPollMode(final PollMode mode) {
         if (mode == PollMode.COLD_START) {
-            HarnessClasses.load();
+            ServerRehearsal.run();
         }
         awaitsClient = mode == PollMode.COLD_START;
         pollsPerNodePoll =

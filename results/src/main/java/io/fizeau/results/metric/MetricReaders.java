@@ -87,7 +87,9 @@ public final class MetricReaders {
         return new ForkMetric() {
             @Override
             public double applyAsDouble(final ForkResult fork) {
-                return ForkMetrics.secondary(fork, label);
+                return unit.equals("ns") && Responses.hasOnlyPlaceholders(fork)
+                        ? Double.NaN
+                        : ForkMetrics.secondary(fork, label);
             }
 
             @Override

@@ -77,9 +77,14 @@ final class BlockingListener extends BaseListener {
         final long nowNs = System.nanoTime();
         if (nowNs - lastSweepNs >= SWEEP_INTERVAL_NS) {
             lastSweepNs = nowNs;
-            connections.removeIf(connection -> connection.closeIfTimedOut(nowNs));
-            hasPendingHandshake =
-                    connections.stream().anyMatch(connection -> connection.state() == ConnectionState.CONNECTING);
+            hasPendingHandshake = false;
+            for (final BlockingConnection connection : connections) {
+                if (connection.closeIfTimedOut(nowNs)) {
+                    connections.remove(connection);
+                } else if (connection.state() == ConnectionState.CONNECTING) {
+                    hasPendingHandshake = true;
+                }
+            }
         }
     }
 

@@ -94,7 +94,7 @@ final class BlockingNode implements Node {
             throw SocketErrors.outOfMemory(
                     config.transportName(), stream.remoteAddress().text(), e);
         }
-        if (connection.admit() && register(connection, stream, connection::run)) {
+        if (connection.admit() && register(connection, stream, connection)) {
             listenerConnections.add(connection);
         }
     }
@@ -129,11 +129,14 @@ final class BlockingNode implements Node {
             final Thread thread = config.threadConfig()
                     .kind()
                     .start(
-                            () -> {
-                                try {
-                                    task.run();
-                                } finally {
-                                    onThreadExit(Thread.currentThread());
+                            new Runnable() {
+                                @Override
+                                public void run() {
+                                    try {
+                                        task.run();
+                                    } finally {
+                                        onThreadExit(Thread.currentThread());
+                                    }
                                 }
                             },
                             context);

@@ -45,7 +45,7 @@ public record InetSockets(String transportName, SocketOptions options, int readT
         final InetSocketAddress socketAddress = hostPort.resolve();
         final Socket socket = decorator.newSocket();
         try {
-            options.applyTo(socket::setOption, socket.supportedOptions());
+            options.applyTo(SocketOptions.SocketOptionSetter.of(socket), socket.supportedOptions());
             if (hasReadTimeout) {
                 socket.setSoTimeout(readTimeoutMs);
             }

@@ -50,7 +50,7 @@ public final class SocketStream implements BlockingStream {
 
     @Override
     public void accept() throws IOException {
-        options.applyTo(socket::setOption, socket.supportedOptions());
+        options.applyTo(SocketOptions.SocketOptionSetter.of(socket), socket.supportedOptions());
         openStreams();
     }
 

@@ -145,7 +145,7 @@ public final class SecretOptions {
 
     /** Returns the value of a HotSpot flag, or the placeholder if the flag is a command. */
     public static String printableFlag(final String name, final String value) {
-        return key("-XX:" + name + '=').isEmpty() ? value : PLACEHOLDER;
+        return value.isEmpty() || key("-XX:" + name + '=').isEmpty() ? value : PLACEHOLDER;
     }
 
     /** Returns the key of the first option in a text that has a placeholder for a value. */

@@ -15,6 +15,7 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.studies.scale.connections.ConnectOutcomes;
 import io.fizeau.studies.scale.connections.ConnectionSetupTrial;
 import io.fizeau.studies.scale.connections.MultiConnectionParams;
 import io.fizeau.studies.scale.fanout.FanOutSuite;
@@ -60,8 +61,12 @@ public final class ScaleSuites implements SuiteProvider {
             .scenario("inFlight")
             .primary(Metrics.THROUGHPUT, Metrics.P50)
             .table(
-                    "Concurrent handshakes: new connections per second; inFlight: the number of concurrent handshakes.",
+                    "Concurrent handshakes: new connections per second; inFlight: the number of concurrent handshakes;"
+                            + " slow: 1 s or more; failed attempts are repeated; overflows: drops at a full backlog.",
                     SuiteColumn.of(Metrics.P99),
+                    SuiteColumn.of("slow", ConnectOutcomes.SLOW),
+                    SuiteColumn.of("failed", ConnectOutcomes.FAILED),
+                    SuiteColumn.of("overflows", ConnectOutcomes.OVERFLOWS),
                     RESUMED,
                     SuiteColumn.CPU,
                     SuiteColumn.ALLOCATION)

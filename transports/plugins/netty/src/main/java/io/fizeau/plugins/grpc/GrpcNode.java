@@ -20,6 +20,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.DelegatingSslContext;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
@@ -38,6 +39,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /** A node whose gRPC servers and channels share its event loop. Each client connection has its own channel and socket. */
@@ -85,7 +87,8 @@ final class GrpcNode extends LoopNode {
     /** gRPC creates its own engines, and reads the result of ALPN only from those of Netty's contexts. */
     private static SslContext sslContext(final TlsContexts contexts, final boolean isAccepted) {
         final SSLParameters parameters = contexts.parameters(isAccepted);
-        return new JdkSslContext(
+        parameters.setApplicationProtocols(new String[] {ApplicationProtocolNames.HTTP_2});
+        final SslContext context = new JdkSslContext(
                 contexts.context(isAccepted),
                 !isAccepted,
                 parameters.getCipherSuites() == null ? null : List.of(parameters.getCipherSuites()),
@@ -98,6 +101,12 @@ final class GrpcNode extends LoopNode {
                 parameters.getNeedClientAuth() ? ClientAuth.REQUIRE : ClientAuth.NONE,
                 parameters.getProtocols(),
                 false);
+        return new DelegatingSslContext(context) {
+            @Override
+            protected void initEngine(final SSLEngine engine) {
+                engine.setSSLParameters(parameters); // Netty's context has no named groups
+            }
+        };
     }
 
     boolean ordersCalls() {

@@ -138,10 +138,12 @@ public final class ConnectionSetupTrial extends Trial {
         final double resumed = ResumptionCounts.current().resumedFractionSince(resumptions);
         if (!isWarmUp()) {
             checkHandshakes(resumed);
+            setupLoad.outcomes().finding().ifPresent(fixture.notes()::add);
         }
         final LatencyDistribution firstResponseTimes = setupLoad.drainFirstResponseTimes();
         IterationMetrics.ofClosedLoop(firstResponseTimes, fixture.report(setupLoad.advance(0), Double.NaN))
                 .with(CONNECT_TIME_LABEL, setupLoad.drainConnectTimes())
+                .with(setupLoad.outcomes().metrics())
                 .with(List.of(SecondaryMetric.mean(ROUND_TRIPS, roundTrips), SecondaryMetric.mean(RESUMED, resumed)))
                 .publish();
     }
