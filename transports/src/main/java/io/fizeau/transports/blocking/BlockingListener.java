@@ -9,6 +9,7 @@ import io.fizeau.transports.loop.NodeThreads;
 import io.fizeau.transports.socket.MessageProgress;
 import io.fizeau.transports.socket.SocketErrors;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -78,9 +79,11 @@ final class BlockingListener extends BaseListener {
         if (nowNs - lastSweepNs >= SWEEP_INTERVAL_NS) {
             lastSweepNs = nowNs;
             hasPendingHandshake = false;
-            for (final BlockingConnection connection : connections) {
+            // A lambda would be linked during the first messages of a cold start.
+            for (final Iterator<BlockingConnection> iterator = connections.iterator(); iterator.hasNext(); ) {
+                final BlockingConnection connection = iterator.next();
                 if (connection.closeIfTimedOut(nowNs)) {
-                    connections.remove(connection);
+                    iterator.remove();
                 } else if (connection.state() == ConnectionState.CONNECTING) {
                     hasPendingHandshake = true;
                 }

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Reads the group of the key exchange from the wire. 23 is secp256r1, 24 secp384r1, 29 X25519, and 4588 X25519MLKEM768. */
 @Timeout(60)
 @Tag("ci")
+@SuppressWarnings("try") // a connection acts by being open
 class NamedGroupIT {
     @TempDir
     static Path directory;
