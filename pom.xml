@@ -65,9 +65,8 @@
     <!-- Versions that are used more than once, or recorded in the run manifest. -->
     <protobuf.version>4.37.1</protobuf.version>
     <jmh.version>1.37</jmh.version>
-    <!-- The client, the driver, the archive and the cluster must be of one release. -->
-    <aeron.version>1.51.0</aeron.version>
-    <agrona.version>2.6.1</agrona.version>
+    <aeron.version>1.54.4</aeron.version>
+    <agrona.version>2.7.2</agrona.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <async-profiler.version>4.6</async-profiler.version>
     <jna.version>5.19.1</jna.version>
@@ -329,7 +328,7 @@
       <dependency>
         <groupId>blue.strategic.parquet</groupId>
         <artifactId>parquet-floor</artifactId>
-        <version>2.3</version>
+        <version>2.5</version>
       </dependency>
       <dependency>
         <groupId>org.awaitility</groupId>
@@ -503,7 +502,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.11.0</version>
+          <version>2.11.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -13,10 +13,12 @@
 
   <artifactId>fizeau-plugin-aeron-cluster</artifactId>
   <name>Fizeau plug-in for Aeron Cluster</name>
-  <description>The consensus protocol aeron-cluster. It uses Fizeau's own copy of Aeron's client and driver.</description>
+  <description>The consensus protocol aeron-cluster. It bundles Aeron's client and driver in the release of the cluster.</description>
 
   <properties>
     <plugin.directory>${project.build.directory}/plugin</plugin.directory>
+    <!-- The newest release of aeron-cluster. Its client, driver and archive must be of the same one. -->
+    <aeron.version>1.51.0</aeron.version>
   </properties>
 
   <dependencies>
@@ -43,12 +45,10 @@
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-client</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-driver</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.aeron</groupId>

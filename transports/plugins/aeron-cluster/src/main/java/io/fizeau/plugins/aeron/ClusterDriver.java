@@ -30,7 +30,10 @@ final class ClusterDriver implements AutoCloseable {
         final long electionTimeoutNs = context.config().electionTimeoutNs();
         final PortRange ports = AllowedPorts.range();
         try {
-            this.driver = directory.launch(new MediaDriver.Context()
+            // DriverDirectory.launch takes the classes of the harness's Aeron, which is another release.
+            this.driver = MediaDriver.launch(new MediaDriver.Context()
+                    .aeronDirectoryName(directory.path().toString())
+                    .dirDeleteOnStart(true)
                     .threadingMode(ThreadingMode.SHARED)
                     .sharedIdleStrategy(context.idleMode().newStrategy())
                     // With the defaults of 5 s and 1 s, a lingering replay would block the next catch-up for seconds.
