@@ -19,7 +19,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # 'run --against' needs the history
       - uses: ./.github/actions/setup
@@ -32,7 +32,7 @@ jobs:
     outputs:
       steps: ${{ steps.list.outputs.steps }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - id: list
         env:
           LIST: ${{ github.event.schedule == '17 2 * * *' && 'echo smoke' || '.ci/release --list' }}
@@ -47,7 +47,7 @@ jobs:
       matrix:
         step: ${{ fromJSON(needs.release-steps.outputs.steps) }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - uses: ./.github/actions/setup
@@ -61,8 +61,8 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
@@ -78,7 +78,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
       - run: ./mvnw -B -ntp -Dfast -Prelease package
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/check-archive bench/target/fizeau-*.tar.gz

@@ -3,7 +3,7 @@ description: Installs JDK 17 and 25, and gives root the cached Maven repository.
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v4
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         # The last version is the default.

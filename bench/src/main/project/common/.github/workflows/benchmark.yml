@@ -10,10 +10,10 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the base revision
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
@@ -26,7 +26,7 @@ jobs:
           URL: ${{ vars.FIZEAU_ARCHIVE_URL }}
       - name: Compare with the base branch
         run: FIZEAU="$RUNNER_TEMP/fizeau/fizeau" sh ci/compare "origin/$GITHUB_BASE_REF" --suites roundtrip,throughput
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: fizeau-run

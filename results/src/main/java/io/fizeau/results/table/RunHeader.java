@@ -39,6 +39,8 @@ final class RunHeader {
                     "yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
+    private static final String NOT_PINNED = "not pinned";
+
     private final Run run;
     private final Manifest manifest;
 
@@ -70,7 +72,18 @@ final class RunHeader {
                         ", ",
                         Document.joinNonEmpty(" ", "Fizeau", valueOrEmpty(manifest.build(), "version"), cpus),
                         jvm.isEmpty() || JvmSummary.variantsDiffer(run) ? jdks() : jvm,
-                        manifest.isJarRun() ? "" : topology().toLowerCase(Locale.ROOT));
+                        manifest.isJarRun() ? "" : topology().toLowerCase(Locale.ROOT),
+                        isUnpinned() ? "threads " + NOT_PINNED : "");
+    }
+
+    /** Returns whether the forks have reported their CPU affinity, and none has any, as on macOS. */
+    private boolean isUnpinned() {
+        return run.rows().stream()
+                .flatMap(row -> row.successfulForks().stream())
+                .filter(fork -> !fork.note(Notes.CPU.client()).isEmpty())
+                .map(RunHeader::affinity)
+                .collect(Collectors.toSet())
+                .equals(Set.of(NOT_PINNED));
     }
 
     /** Returns what the forks' messages crossed: the hosts' own network, an emulated link, or both in turn. */
@@ -242,7 +255,7 @@ final class RunHeader {
                 .filter(side -> fork.note(Notes.CPU.of(side)).matches("\\d+"))
                 .map(side -> side.label() + " on CPU " + fork.note(Notes.CPU.of(side)))
                 .collect(Collectors.joining(", "));
-        return pinned.isEmpty() ? "not pinned" : pinned;
+        return pinned.isEmpty() ? NOT_PINNED : pinned;
     }
 
     /** Returns a note if the hosts are not separate machines; otherwise empty. */

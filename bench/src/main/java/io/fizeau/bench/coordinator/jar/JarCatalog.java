@@ -91,7 +91,7 @@ record JarCatalog(
             if (loader.findResource(ClassPath.BENCHMARK_LIST) == null) {
                 throw TransportException.badRequest(
                         name + " is not a JMH jar: it has no " + ClassPath.BENCHMARK_LIST
-                                + "; add the annotation processor jmh-generator-annprocess, which JDK 23 and later run only with -proc:full, and build from clean");
+                                + "; add the annotation processor jmh-generator-annprocess, which JDK 23 and later run only with -proc:full, and build from clean; see docs/jmh-jars.md");
             }
             if (loader.findResource("org/openjdk/jmh/runner/Runner.class") == null) {
                 throw TransportException.badRequest(name + " lacks JMH: use the shaded jar, or add the libraries as in "

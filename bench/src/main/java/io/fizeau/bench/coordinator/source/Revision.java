@@ -61,8 +61,20 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
 
     private static final String FIZEAU_BUILD =
             "JAVA_HOME=\"$FIZEAU_JAVA_HOME\" sh ./mvnw -B -ntp -Dfast -pl bench -am package";
-    /** Changes with the way in which a tree is checked out, so that no other is taken from the cache. */
-    private static final int CHECKOUT_VERSION = 2;
+
+    /**
+     * Makes a build run the annotation processors on its class path, such as JMH's, which javac skips since JDK 23. A commit cannot be
+     * edited, and older versions of Maven's compiler plug-in have no property for that. They read the variable through javac's main class.
+     */
+    private static final String RUN_PROCESSORS = """
+            if "${JAVA_HOME:+$JAVA_HOME/bin/}javac" --release 23 -version >/dev/null 2>&1; then
+                export JDK_JAVAC_OPTIONS="-proc:full $JDK_JAVAC_OPTIONS"
+                export MAVEN_OPTS="-Dmaven.compiler.forceJavacCompilerUse=true $MAVEN_OPTS"
+            fi
+            """;
+
+    /** Changes with the way in which a tree is checked out or built, so that no other is taken from the cache. */
+    private static final int CHECKOUT_VERSION = 3;
 
     /** The exit status of {@code git rev-parse --verify --quiet} if the repository is usable. */
     private static final int NO_SUCH_REVISION = 1;
@@ -323,7 +335,7 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
                 () -> new IOException("it has no Maven or Gradle project: give the command with --build-command"));
         Files.writeString(log(), "$ " + text + '\n', StandardOpenOption.APPEND);
         Files.writeString(directory.resolve(COMMAND), text);
-        final ProcessBuilder build = new ProcessBuilder("sh", "-c", text).directory(clone.toFile());
+        final ProcessBuilder build = new ProcessBuilder("sh", "-c", text.equals(FIZEAU_BUILD) ? text : RUN_PROCESSORS + text).directory(clone.toFile());
         build.environment().put("FIZEAU_JAVA_HOME", System.getProperty("java.home"));
         // The user's next build would otherwise use the revision's snapshots.
         build.environment().merge("MAVEN_OPTS", "-Dmaven.install.skip=true", (old, added) -> old + ' ' + added);

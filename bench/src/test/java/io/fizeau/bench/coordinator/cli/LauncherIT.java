@@ -102,7 +102,8 @@ class LauncherIT {
         ShellResult result = sh(Map.of(), """
                 cd tree && mkdir -p core/src/main bench/target results/target &&
                 mv lib/benchmarks.jar bench/target && mv lib/results.jar results/target && rmdir lib &&
-                printf '#!/bin/sh\\necho built >>events\\n' >mvnw && chmod +x mvnw &&
+                printf '#!/bin/sh\\necho built >>events\\n' >mvnw &&
+                mkdir bin && echo false >bin/mvn && chmod +x bin/mvn && PATH=$PWD/bin:$PATH &&
                 touch -t 202001010000 pom.xml core/src/main/A.java core/src/main &&
                 touch -t 202101010000 bench/target/benchmarks.jar &&
                 ./fizeau list && echo deleting >>events && rm core/src/main/A.java && ./fizeau list && ./fizeau list
@@ -110,6 +111,25 @@ class LauncherIT {
 
         assertThat(result.status()).as(result.err()).isZero();
         assertThat(directory.resolve("tree/events")).hasContent("deleting\nbuilt");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.10.3, installed, 0", "3.9.11, wrapper, 2"})
+    void shouldPreferAnInstalledMavenToAWrapperThatCannotDownload(String version, String builder, int status)
+            throws IOException, InterruptedException {
+        ShellResult result = sh(Map.of("VERSION", version), """
+                cd tree && mv lib built && mkdir -p bin bench/target results/target &&
+                echo 'echo wrapper >events; echo "wget: Failed to fetch"; exit 1' >mvnw &&
+                cat >bin/mvn <<'END' && chmod +x bin/mvn && PATH=$PWD/bin:$PATH ./fizeau list
+                #!/bin/sh
+                [ "$1" = --version ] && exec echo "Apache Maven $VERSION"
+                echo installed >events && cp built/benchmarks.jar bench/target && cp built/results.jar results/target
+                END
+                """);
+
+        assertThat(directory.resolve("tree/events")).hasContent(builder);
+        assertThat(result.status()).as(result.err()).isEqualTo(status);
+        assertThat(result.err().contains("MVNW_REPOURL")).isEqualTo(status != 0);
     }
 
     @Test

@@ -21,7 +21,7 @@ class PortablePlatformIT {
                 + " -- -wi 1 -w 100ms -i 1 -r 100ms");
 
         assertThat(out)
-                .contains("no thread is pinned and host stalls are not detected")
+                .contains("threads not pinned")
                 .doesNotContain("host stalls: ", "FAILED")
                 .containsPattern("(?m)^  tls-nio .* [um]s ")
                 .containsPattern("(?m)^  uds .* [um]s ");

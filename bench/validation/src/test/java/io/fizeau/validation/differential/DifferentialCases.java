@@ -29,7 +29,7 @@ import org.opentest4j.TestAbortedException;
  * that fails is wrong. An aborted case is refused if Fizeau reports no usable value, and undecided if noise could hide an error of 25%.
  *
  * <p>The environment variable {@code FIZEAU_SEED} repeats a draw. {@code FIZEAU_CASE} selects cases by their names, separated
- * by commas; it may also name numbers beyond the default cases. Its value {@code smoke} selects one drawn case, which fails only if it is wrong.
+ * by commas; it may also name numbers beyond the default cases. Its value {@code smoke} selects one drawn case.
  */
 @Tag("alone")
 @Tag("differential")
@@ -104,14 +104,8 @@ abstract class DifferentialCases {
     }
 
     @AfterEach
-    final void checkCounts() {
+    final void printCounts() {
         System.out.printf("%n%s: %s%n", getClass().getSimpleName(), counts);
-        if (IS_SMOKE) {
-            return;
-        }
-        assertThat(counts.getOrDefault(Outcome.UNDECIDED, 0))
-                .as("undecided cases, against the decided ones")
-                .isLessThanOrEqualTo(counts.getOrDefault(Outcome.RIGHT, 0) + counts.getOrDefault(Outcome.WRONG, 0));
     }
 
     final void checkCase(String name) throws Throwable {

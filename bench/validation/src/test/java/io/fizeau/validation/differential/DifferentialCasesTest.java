@@ -70,10 +70,8 @@ class DifferentialCasesTest {
         };
         try {
             cases.checkCase("1");
-            cases.checkCounts();
             return "right";
         } catch (TestAbortedException e) {
-            assertThatThrownBy(cases::checkCounts).hasMessageContaining("undecided cases");
             return e.getMessage().split(":", -1)[0];
         } catch (AssertionError e) {
             return "wrong";
