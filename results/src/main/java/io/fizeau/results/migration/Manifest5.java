@@ -1,8 +1,7 @@
 package io.fizeau.results.migration;
 
+import java.util.stream.IntStream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fizeau.results.run.SpecOptions;
-import io.fizeau.results.run.TuningStage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +15,7 @@ final class Manifest5 implements RunStep {
     public void upgrade(final ObjectNode manifest) {
         final Set<String> screened = JsonEdits.objects(manifest.path("forks")).stream()
                 .map(fork -> fork.path("params"))
-                .filter(params -> params.path(TuningStage.PARAMETER).asText().equals(TuningStage.SCREENING.label()))
+                .filter(params -> params.path("tuning").asText().equals("screening"))
                 .map(params -> params.path("transport").asText())
                 .collect(Collectors.toSet());
         final List<ObjectNode> transports = JsonEdits.objects(manifest.path("transports"));
@@ -28,15 +27,19 @@ final class Manifest5 implements RunStep {
             final String spec = transport.path(SPEC).asText();
             if (screened.contains(spec)) {
                 untuned.stream()
-                        .filter(other -> refines(SpecOptions.parse(spec), SpecOptions.parse(other)))
+                        .filter(other -> refines(spec, other))
                         .max(Comparator.comparingInt(String::length))
                         .ifPresent(origin -> transport.put("tunedFrom", origin));
             }
         }
     }
 
-    private static boolean refines(final SpecOptions spec, final SpecOptions other) {
-        return spec.stack().equals(other.stack())
-                && spec.values().entrySet().containsAll(other.values().entrySet());
+    /** A tuning appends its options to those of the transport and of each layer. */
+    private static boolean refines(final String spec, final String other) {
+        final String[] parts = spec.split("[+]", -1);
+        final String[] otherParts = other.split("[+]", -1);
+        return parts.length == otherParts.length
+                && IntStream.range(0, parts.length)
+                        .allMatch(i -> (parts[i].replace('?', '&') + '&').startsWith(otherParts[i].replace('?', '&') + '&'));
     }
 }

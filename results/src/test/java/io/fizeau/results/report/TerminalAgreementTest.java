@@ -148,7 +148,8 @@ class TerminalAgreementTest {
                         Map.of("transport", "redis", "messageBytes", "32", "rate", "1000", "arrivals", "poisson"),
                         "thrpt",
                         "{\"score\": 1000, \"scoreUnit\": \"ops/s\", \"rawData\": [[1000]]}",
-                        "{\"process:cpu.norm\": {\"score\": 700, \"scoreUnit\": \"ns/op\", \"rawData\": [[700]]}}");
+                        "{\"process:cpu.norm\": {\"score\": 700, \"scoreUnit\": \"ns/op\", \"rawData\": [[700]]},"
+                                + " \"response\": {\"score\": 9000, \"scoreUnit\": \"ns\", \"rawData\": [[9000]]}}");
         ObjectNode params = builder.manifest().at("/forks/0/params").deepCopy();
         builder.manifest()
                 .putObject("sweep")
