@@ -24,26 +24,28 @@
     <module>transports</module>
     <module>transports/plugins/netty</module>
     <module>transports/plugins/aeron-cluster</module>
+    <module>results/format</module>
     <module>results</module>
+    <module>bench/fork</module>
     <module>bench</module>
   </modules>
 
   <properties>
     <!-- With invokedynamic, each concatenation would generate classes while a fork starts, and keep its JIT compilers busy. -->
     <string.concat>-XDstringConcat=inline</string.concat>
-    <!-- The jars run in the JVM under test, and `java: 17` compares that JDK with a newer one. -->
+    <!-- Most modules run in the JVM under test, and `java: 17` compares that JDK with a newer one. results and bench use 25. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes the build reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Agrona accesses jdk.internal.misc. The profile native-access sets native.access on JDK 24 and later. -->
-    <native.access/>
+    <!-- Only two plug-ins may use Netty. -->
     <netty.allowed>false</netty.allowed>
     <!-- The profile jcstress-sources overrides this in modules that have stress tests. -->
     <jcstress.skip>true</jcstress.skip>
     <jcstress.args>-m quick</jcstress.args>
-    <test.jvm.args>-Dfizeau.tck.strict=true --add-opens java.base/jdk.internal.misc=ALL-UNNAMED ${native.access}</test.jvm.args>
+    <!-- Agrona accesses jdk.internal.misc, and JNA makes native calls. -->
+    <test.jvm.args>-Dfizeau.tck.strict=true --add-opens java.base/jdk.internal.misc=ALL-UNNAMED --enable-native-access=ALL-UNNAMED</test.jvm.args>
     <!--
       JIT options for test JVMs and their child JVMs. These run for seconds, so only very hot code is worth compiling
       with C2. Ciphers are the exception, because only C2 has their intrinsics. Modules whose tests are not CPU-bound
@@ -100,6 +102,16 @@
       <dependency>
         <groupId>io.fizeau</groupId>
         <artifactId>fizeau-results</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fizeau</groupId>
+        <artifactId>fizeau-results-format</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fizeau</groupId>
+        <artifactId>fizeau-bench-fork</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -747,7 +759,7 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[25,)</version>
                     </requireJavaVersion>
                     <requireMavenVersion>
                       <version>[3.10,)</version>
@@ -860,8 +872,8 @@
       <properties>
         <!-- `processing` is excluded, because it warns about every annotation that no processor claims. -->
         <lint>-Xlint:all,-processing</lint>
-        <!-- Style checks that this code does not follow. The Error Prone of JDK 17 lacks some of them. -->
-        <errorprone.off>-XepIgnoreUnknownCheckNames -Xep:AnnotateFormatMethod:OFF -Xep:BoxingComparator:OFF -Xep:ExposedPrivateType:OFF -Xep:InlineFormatString:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ReferenceEquality:OFF</errorprone.off>
+        <!-- Style checks that this code does not follow. -->
+        <errorprone.off>-Xep:AnnotateFormatMethod:OFF -Xep:BoxingComparator:OFF -Xep:ExposedPrivateType:OFF -Xep:InlineFormatString:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ReferenceEquality:OFF</errorprone.off>
         <errorprone>-Xplugin:ErrorProne ${errorprone.off} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</errorprone>
       </properties>
       <build>
@@ -919,8 +931,6 @@
                     <arg>${string.concat}</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <!-- Without this flag, JDK 21 hides the type annotations of compiled classes from NullAway. -->
-                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                     <!-- JMH initialises @State classes: it injects the parameters and calls the @Setup methods. -->
                     <arg>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExternalInitAnnotations=org.openjdk.jmh.annotations.State</arg>
                   </compilerArgs>
@@ -1087,29 +1097,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-
-    <!-- The last versions of the static checks that run on JDK 17. -->
-    <profile>
-      <id>jdk17</id>
-      <activation>
-        <jdk>[17,21)</jdk>
-      </activation>
-      <properties>
-        <checkstyle.version>12.3.1</checkstyle.version>
-        <errorprone.version>2.42.0</errorprone.version>
-      </properties>
-    </profile>
-
-    <!-- Suppresses the warnings of JDK 24 and later about native calls (JNA, Aeron). -->
-    <profile>
-      <id>native-access</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <native.access>--enable-native-access=ALL-UNNAMED</native.access>
-      </properties>
     </profile>
   </profiles>
 </project>

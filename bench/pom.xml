@@ -12,15 +12,14 @@
 
   <artifactId>fizeau-bench</artifactId>
   <name>Fizeau bench</name>
-  <description>The JMH suites, the echo server and the command line.</description>
+  <description>The command line, the coordinator and the engine. Its jar bundles the suites.</description>
 
   <properties>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- Selects no garbage collector: forks inherit these options, and variants select their own. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- Above the default, because the multi-host tests are idle most of the time. -->
     <test.forks>3</test.forks>
-    <!-- The classes that Protobuf generates fail `serial`. -->
-    <lint>-Xlint:all,-processing,-serial</lint>
   </properties>
 
   <dependencies>
@@ -31,6 +30,10 @@
     <dependency>
       <groupId>io.fizeau</groupId>
       <artifactId>fizeau-transports</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.fizeau</groupId>
+      <artifactId>fizeau-bench-fork</artifactId>
     </dependency>
     <!-- Tables and statistics at the end of a run. DuckDB would triple the size of the jar; only results.jar has it. -->
     <dependency>
@@ -43,12 +46,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- For provider=conscrypt. The jar bundles its 7 MB of native code to be self-contained. -->
-    <dependency>
-      <groupId>org.conscrypt</groupId>
-      <artifactId>conscrypt-openjdk-uber</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
@@ -56,12 +53,6 @@
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-generator-annprocess</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <!-- Generates META-INF/services, through which the harness finds the studies. -->
-    <dependency>
-      <groupId>com.google.auto.service</groupId>
-      <artifactId>auto-service-annotations</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -77,43 +68,12 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.univocity</groupId>
-      <artifactId>univocity-parsers</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>
     <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
-    <!-- For flame graphs. Apache License 2.0; includes the native code for Linux and macOS. -->
-    <dependency>
-      <groupId>tools.profiler</groupId>
-      <artifactId>async-profiler</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-    </dependency>
-    <!-- The libraries that the studies balancing and payload measure. -->
-    <dependency>
-      <groupId>com.github.ben-manes.caffeine</groupId>
-      <artifactId>caffeine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.esotericsoftware</groupId>
-      <artifactId>kryo</artifactId>
-    </dependency>
-    <!-- The jar bundles the TCK, and thus JUnit, for `fizeau check`. -->
-    <dependency>
-      <groupId>io.fizeau</groupId>
-      <artifactId>fizeau-tck</artifactId>
     </dependency>
     <!-- These only order the build: the launcher, the release and the tests need the plug-ins. They add nothing to a class path. -->
     <dependency>
@@ -162,10 +122,6 @@
   <build>
     <resources>
       <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-      </resource>
-      <resource>
         <directory>../config/presets</directory>
         <targetPath>io/fizeau/bench/coordinator/experiment/presets</targetPath>
       </resource>
@@ -186,18 +142,6 @@
         </includes>
         <targetPath>io/fizeau/bench/project/common</targetPath>
       </resource>
-      <resource>
-        <directory>studies/balancing/src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>studies/consensus/src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>studies/payload/src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>studies/scale/src/main/resources</directory>
-      </resource>
     </resources>
     <testResources>
       <testResource>
@@ -213,21 +157,6 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>sources</id>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>studies/balancing/src/main/java</source>
-                <source>studies/consensus/src/main/java</source>
-                <source>studies/payload/src/main/java</source>
-                <source>studies/scale/src/main/java</source>
-                <source>${project.build.directory}/generated-sources/sbe</source>
-              </sources>
-            </configuration>
-          </execution>
-          <execution>
             <id>test-sources</id>
             <goals>
               <goal>add-test-source</goal>
@@ -242,81 +171,6 @@
               </sources>
             </configuration>
           </execution>
-          <!-- Skips SBE code generation if the schema is unchanged, to avoid a full recompilation. -->
-          <execution>
-            <id>sbe-is-up-to-date</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>uptodate-property</goal>
-            </goals>
-            <configuration>
-              <name>sbe.isUpToDate</name>
-              <else>false</else>
-              <fileSet>
-                <directory>${basedir}/studies/payload/src/main/sbe</directory>
-                <outputDirectory>${project.build.directory}/generated-sources/sbe/io/fizeau/studies/payload/sbe</outputDirectory>
-                <includes>
-                  <include>order.xml</include>
-                </includes>
-                <mapper>
-                  <type>merge</type>
-                  <to>OrderDecoder.java</to>
-                </mapper>
-              </fileSet>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <protoc>${protobuf.version}</protoc>
-          <sourceDirectories>
-            <sourceDirectory>studies/payload/src/main/protobuf</sourceDirectory>
-          </sourceDirectories>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <dependencies>
-          <dependency>
-            <groupId>uk.co.real-logic</groupId>
-            <artifactId>sbe-tool</artifactId>
-            <version>1.38.1</version>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <id>sbe-tool</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>java</goal>
-            </goals>
-            <configuration>
-              <skip>${sbe.isUpToDate}</skip>
-              <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
-              <includeProjectDependencies>false</includeProjectDependencies>
-              <includePluginDependencies>true</includePluginDependencies>
-              <arguments>
-                <argument>${basedir}/studies/payload/src/main/sbe/order.xml</argument>
-              </arguments>
-              <systemProperties>
-                <systemProperty>
-                  <key>sbe.output.dir</key>
-                  <value>${project.build.directory}/generated-sources/sbe</value>
-                </systemProperty>
-              </systemProperties>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -328,10 +182,6 @@
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
-            </path>
-            <path>
-              <groupId>com.google.auto.service</groupId>
-              <artifactId>auto-service</artifactId>
             </path>
           </annotationProcessorPaths>
         </configuration>

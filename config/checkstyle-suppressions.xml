@@ -3,7 +3,7 @@
     "https://checkstyle.org/dtds/suppressions_1_2.dtd">
 <suppressions>
   <!-- bench and the results commands print to the console. ArchUnit restricts System.exit to their main classes. -->
-  <suppress id="Printing" files="[\\/]bench[\\/](src|studies|validation)[\\/]"/>
+  <suppress id="Printing" files="[\\/]bench[\\/](src|fork|studies|validation)[\\/]"/>
   <!-- These run in child processes, whose output the parent reads. -->
   <suppress id="Printing" files="[\\/](HeartbeatInputStream|RemoteJvm)\.java"/>
   <suppress id="Printing" files="[\\/]io[\\/]fizeau[\\/]results[\\/]cli[\\/]"/>

@@ -15,11 +15,16 @@
   <description>Statistics, comparisons, the store and reports for run folders. Depends on no transport.</description>
 
   <properties>
+    <maven.compiler.release>25</maven.compiler.release>
     <test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit>
     <duckdb.platform>linux_amd64</duckdb.platform>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.fizeau</groupId>
+      <artifactId>fizeau-results-format</artifactId>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

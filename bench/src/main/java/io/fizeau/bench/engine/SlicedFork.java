@@ -1,5 +1,6 @@
 package io.fizeau.bench.engine;
 
+import io.fizeau.core.host.HostMemory;
 import io.fizeau.bench.agent.SliceChannel;
 import io.fizeau.bench.agent.SliceReady;
 import io.fizeau.bench.agent.SliceSum;

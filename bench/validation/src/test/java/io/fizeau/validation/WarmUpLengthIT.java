@@ -1,5 +1,6 @@
 package io.fizeau.validation;
 
+import io.fizeau.results.metric.WarmUpRules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -55,7 +56,7 @@ class WarmUpLengthIT extends KnownAnswers {
         assertThat(p50Us).hasSize(iterationCount);
         return List.of(evaluate(
                 p50Us[0],
-                WarmUpMetrics.isUnsettled(
+                WarmUpRules.isUnsettled(
                         firstIteration(fork, WarmUpMetrics.TIMED_OUT),
                         firstIteration(fork, WarmUpMetrics.JIT),
                         firstIteration(fork, WarmUpMetrics.SPEED_UP)),

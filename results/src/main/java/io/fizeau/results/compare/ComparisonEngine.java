@@ -1,5 +1,7 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.metric.WarmUpRules;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.results.metric.ForkMetrics;
@@ -415,7 +417,7 @@ final class ComparisonEngine {
          * latency, so they do not explain a higher value, unless that side may have had such stalls without recording them.
          */
         boolean canStallsExplain(final SideValues other) {
-            final double reachNs = other.runs.stream().map(RunRow::row).allMatch(StallMetrics::isRecorded)
+            final double reachNs = other.runs.stream().map(RunRow::row).allMatch(RecordedStalls::isRecorded)
                     ? value.value()
                     : ForkMetrics.summarize(forks, StallRule::maxDelayNs).max();
             return value.uncertainty() == Uncertainty.HOST_STALLS && other.value.value() <= reachNs;
@@ -457,7 +459,7 @@ final class ComparisonEngine {
                 warnings.add(absentCount + " of " + NumberFormats.pluralize(forks.size(), "fork") + " without "
                         + rowMetric.id());
             }
-            if (WarmUpMetrics.isUnsettled(forks)) {
+            if (WarmUpRules.isUnsettled(forks)) {
                 warnings.add("warm-up not settled");
             }
             if (value.isUncertain()) {

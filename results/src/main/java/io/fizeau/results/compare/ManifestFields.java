@@ -1,5 +1,6 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.run.HostFields;
 import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
@@ -22,7 +23,7 @@ final class ManifestFields {
     /** Fields that vary without any configuration change. */
     private static final Set<String> VOLATILE_FIELDS = Set.of(
             "host.cgroup",
-            "host." + ClockResolution.HOST_FIELD,
+            "host." + HostFields.CLOCK_RESOLUTION,
             "host.cpuMhzNow",
             "host.loadAverage",
             "host.pressureCpu",

@@ -1,5 +1,6 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.NumberParser;
@@ -302,7 +303,7 @@ final class ScenarioGrouper {
             return rowNames.fullName(row.key());
         }
 
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 " ",
                 ScenarioMember.nameOfValue(run, comparedParameter(suite), value),
                 qualifiers(suite).stream()

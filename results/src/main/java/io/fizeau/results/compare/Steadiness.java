@@ -1,5 +1,6 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.metric.WarmUpRules;
 import io.fizeau.results.metric.RateTrend;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
@@ -48,7 +49,7 @@ public record Steadiness(RatioEstimate slowdown, boolean hasOwnDrift, boolean is
                 isPaired
                         ? pairedSlowdown(baseline, candidate)
                         : RatioEstimate.unpaired(trends(candidate), trends(baseline)),
-                WarmUpMetrics.isSlowingDown(candidate) && !WarmUpMetrics.isSlowingDown(baseline),
+                WarmUpRules.isSlowingDown(candidate) && !WarmUpRules.isSlowingDown(baseline),
                 lacksSteadyState(baseline) || lacksSteadyState(candidate));
     }
 
@@ -70,7 +71,7 @@ public record Steadiness(RatioEstimate slowdown, boolean hasOwnDrift, boolean is
     }
 
     private static boolean lacksSteadyState(final List<ForkResult> forks) {
-        return WarmUpMetrics.isDrifting(forks) || WarmUpMetrics.isUnsettled(forks);
+        return WarmUpRules.isDrifting(forks) || WarmUpRules.isUnsettled(forks);
     }
 
     /**

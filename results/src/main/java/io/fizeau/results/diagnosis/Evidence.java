@@ -120,7 +120,7 @@ record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
 
     /** Returns whether one subscriber of a fan-out holds back the others. */
     boolean waitsForSubscriber() {
-        return get(Counter.BLOCKING_QUEUE) > Saturation.MAX_STANDING_QUEUE || get(Counter.BLOCKED) >= 0.5;
+        return get(Counter.BLOCKING_QUEUE) > Metrics.MAX_STANDING_QUEUE || get(Counter.BLOCKED) >= 0.5;
     }
 
     /** Returns whether the server sends copies, which the client receives. */

@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
@@ -16,12 +17,12 @@ public final class HostStalls {
         final double ownFraction = Math.min(
                 Math.max(value(fork, Counter.JIT), value(fork, Counter.OTHER_THREADS)),
                 value(fork, Counter.CLIENT_RUN_QUEUE) + value(fork, Counter.SERVER_RUN_QUEUE));
-        return Math.max(0, StallMetrics.fraction(fork) - ownFraction);
+        return Math.max(0, RecordedStalls.fraction(fork) - ownFraction);
     }
 
     /** Returns whether the stalls of a row lower its rate, or are long and frequent enough to explain its p99. */
     public static boolean canExplain(final Row row) {
-        return StallMetrics.isRecorded(row)
+        return RecordedStalls.isRecorded(row)
                 && row.suite()
                         .map(suite -> Evidence.of(row, suite, Metrics.P99))
                         .filter(evidence -> evidence.load() == Load.SATURATING || TailRules.canStallsExplain(evidence))

@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.suite.Metrics;
 import static io.fizeau.results.diagnosis.Counter.BLOCKING_QUEUE;
 import static io.fizeau.results.diagnosis.Counter.CLIENT_BUSY;
 import static io.fizeau.results.diagnosis.Counter.KERNEL_TIME;
@@ -281,7 +282,7 @@ final class LatencyRules {
                                 <= Math.min(
                                         MAX_UNEXPLAINED_NS + (row.isFanOut() ? workNs(row) : 0),
                                         workNs(row) + SLACK_NS * (1 + row.sum(WAKE_UPS)))
-                        && row.sum(BLOCKING_QUEUE) <= Saturation.MAX_STANDING_QUEUE,
+                        && row.sum(BLOCKING_QUEUE) <= Metrics.MAX_STANDING_QUEUE,
                 Bottleneck.OFFERED_RATE,
                 "the schedule is met and no queue grows; " + CommonRules.busyText(row));
     }

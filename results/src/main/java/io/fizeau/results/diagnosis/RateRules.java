@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.suite.Metrics;
 import static io.fizeau.results.diagnosis.Counter.BLOCKING_QUEUE;
 import static io.fizeau.results.diagnosis.Counter.BYTES_PER_RTT;
 import static io.fizeau.results.diagnosis.Counter.CLIENT_BUSY;
@@ -110,7 +111,7 @@ final class RateRules {
 
     private static Optional<Diagnosis> slowSubscriber(final Evidence row) {
         return Diagnosis.when(
-                row.get(BLOCKING_QUEUE) > Saturation.MAX_STANDING_QUEUE && row.get(CLIENT_BUSY) < CommonRules.SATURATED,
+                row.get(BLOCKING_QUEUE) > Metrics.MAX_STANDING_QUEUE && row.get(CLIENT_BUSY) < CommonRules.SATURATED,
                 Bottleneck.RECEIVER,
                 "the server waits for one subscriber");
     }

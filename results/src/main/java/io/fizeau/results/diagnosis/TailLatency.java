@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
@@ -127,7 +128,7 @@ record TailLatency(String name, double valueNs, double fraction, double schedule
                         .filter(Double::isFinite)
                         .sum()
                 / forks.stream()
-                        .mapToDouble(StallMetrics::fraction)
+                        .mapToDouble(RecordedStalls::fraction)
                         .filter(Double::isFinite)
                         .sum();
     }

@@ -1,5 +1,6 @@
 package io.fizeau.results.diagnosis;
 
+import io.fizeau.results.metric.RecordedStalls;
 import static io.fizeau.results.diagnosis.CommonRules.DOMINANT_LATENCY_FRACTION;
 import static io.fizeau.results.diagnosis.Counter.MEDIAN_LATENCY;
 import static io.fizeau.results.diagnosis.Counter.MESSAGE_INTERVAL;
@@ -172,7 +173,7 @@ final class TailRules {
         final TailLatency tail = row.tail();
         return Diagnosis.when(
                         tail.scheduleLagNs() >= DOMINANT_LATENCY_FRACTION * tail.valueNs()
-                                && tail.forks().stream().allMatch(fork -> Double.isNaN(StallMetrics.fraction(fork))),
+                                && tail.forks().stream().allMatch(fork -> Double.isNaN(RecordedStalls.fraction(fork))),
                         Bottleneck.HARNESS,
                         "the load generator is " + NumberFormats.duration(tail.scheduleLagNs()) + " late")
                 .map(found -> CommonRules.ofWaitForCpu(row, found));

@@ -23,8 +23,4 @@ public record Document(
     /** The default text width, in columns. */
     public static final int NARROW_WIDTH = 100;
 
-    /** Joins the non-empty parts with the separator. */
-    public static String joinNonEmpty(final String separator, final String... parts) {
-        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(separator));
-    }
 }

@@ -129,7 +129,7 @@ public enum OutputFormat {
     private static List<String> bullets(final List<LabeledText> labeledLines) {
         return labeledLines.stream()
                 .map(labeledLine ->
-                        "- " + Markdown.escape(Document.joinNonEmpty(": ", labeledLine.label(), labeledLine.text())))
+                        "- " + Markdown.escape(Phrases.joinNonEmpty(": ", labeledLine.label(), labeledLine.text())))
                 .toList();
     }
 

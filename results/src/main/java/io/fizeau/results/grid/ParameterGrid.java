@@ -1,5 +1,6 @@
 package io.fizeau.results.grid;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RowNames;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
@@ -177,7 +178,7 @@ public final class ParameterGrid {
             final boolean hasOtherMode = evaluation.run().rows().stream()
                     .anyMatch(other -> other.key().benchmark().equals(key.benchmark())
                             && !other.mode().equals(row.mode()));
-            return Document.joinNonEmpty(" ", key.simpleName(), hasOtherMode ? "(" + row.mode() + ')' : "", variant);
+            return Phrases.joinNonEmpty(" ", key.simpleName(), hasOtherMode ? "(" + row.mode() + ')' : "", variant);
         }
         final Scenario scenario = evaluation.scenario(key);
         final Stream<String> labels = scenario.labels().entrySet().stream()

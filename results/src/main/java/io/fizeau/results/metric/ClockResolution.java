@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.run.HostFields;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -11,9 +12,6 @@ import io.fizeau.results.suite.Metrics;
  * not: every fork can report the same multiple of it, and so suggest an exact ratio. Stateless.
  */
 public final class ClockResolution {
-    /** The field of the manifest's host, in nanoseconds. */
-    public static final String HOST_FIELD = "clockResolutionNs";
-
     private ClockResolution() {}
 
     /** Returns the smallest step of a metric in nanoseconds; 0 if the clock does not limit it. */
@@ -22,7 +20,7 @@ public final class ClockResolution {
         if (!isPercentile && !(row.mode().equals("ss") && metric.unit().equals("ns"))) {
             return 0;
         }
-        final double stepNs = positiveOrOne(run.manifest().host().getOrDefault(HOST_FIELD, ""))
+        final double stepNs = positiveOrOne(run.manifest().host().getOrDefault(HostFields.CLOCK_RESOLUTION, ""))
                 / positiveOrOne(row.successfulForks().stream()
                         .map(fork -> fork.note(Notes.OPERATIONS_PER_INVOCATION))
                         .findFirst()

@@ -200,4 +200,9 @@ public final class ForkMetrics {
             default -> Double.NaN;
         };
     }
+
+    /** Returns the load of the path during a fork. */
+    public static LinkLoad linkLoad(final ForkResult fork) {
+        return new LinkLoad(label -> secondary(fork, label));
+    }
 }

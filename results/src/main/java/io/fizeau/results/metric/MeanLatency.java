@@ -18,7 +18,7 @@ record MeanLatency(boolean isOpenLoop, boolean hasRandomLoss) implements ForkMet
             return Uncertainty.HOST_STALLS;
         }
         final long losslessCount = forks.stream()
-                .filter(fork -> LinkLoad.of(fork).get(LinkLoad.DROPS) == 0)
+                .filter(fork -> ForkMetrics.linkLoad(fork).get(LinkLoad.DROPS) == 0)
                 .count();
         return hasRandomLoss && 2 * losslessCount > forks.size() ? Uncertainty.FEW_LOSSES : Uncertainty.NONE;
     }

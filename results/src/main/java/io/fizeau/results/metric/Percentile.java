@@ -33,9 +33,6 @@ public record Percentile(String latencyName, String percentileName) implements F
      */
     public static final double MAX_SLICED_PERCENT = 99;
 
-    /** The suffix of the secondary result with the highest percentile that has enough messages and episodes beyond it. */
-    public static final String SUPPORTED = "supported";
-
     private static final String RESPONSE = "response";
     private static final String SERVICE = "service";
     private static final String MAX = "max";
@@ -182,7 +179,7 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     private boolean isSupportedInFile(final ForkResult fork) {
         return score(fork, percentileName).isPresent()
-                && percent() <= score(fork, SUPPORTED).orElse(100.0);
+                && percent() <= score(fork, Metrics.SUPPORTED_SUFFIX).orElse(100.0);
     }
 
     private List<ForkResult> withValue(final List<ForkResult> forks) {

@@ -10,9 +10,6 @@ import java.util.List;
 /** Reads whether the responses of an open loop kept up with its schedule. Stateless. */
 public final class Saturation {
 
-    /** The longest standing queue of a sustainable load, as a fraction of the iteration time. */
-    public static final double MAX_STANDING_QUEUE = 0.01;
-
     /** The largest {@link Metrics#OVERFLOW} of a sustainable load. */
     public static final double MAX_OVERFLOW = 0.01;
 
@@ -70,6 +67,6 @@ public final class Saturation {
     }
 
     private static boolean hasQueue(final ForkResult fork, final Metric queue) {
-        return ForkMetrics.secondary(fork, queue.id()) > MAX_STANDING_QUEUE;
+        return ForkMetrics.secondary(fork, queue.id()) > Metrics.MAX_STANDING_QUEUE;
     }
 }

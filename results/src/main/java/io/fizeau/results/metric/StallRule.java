@@ -32,7 +32,7 @@ public final class StallRule {
     public static boolean determinesThroughput(final Row row) {
         return row.mode().equals("thrpt")
                 && !OpenLoopMetrics.isOpenLoop(row)
-                && ForkMetrics.summarize(row, StallMetrics::fraction).median() > MAX_STALLED_FRACTION;
+                && ForkMetrics.summarize(row, RecordedStalls::fraction).median() > MAX_STALLED_FRACTION;
     }
 
     /** Returns whether host stalls can determine a percentile of the message latencies, which has one cluster per fork. */
@@ -83,14 +83,14 @@ public final class StallRule {
 
     /** Returns the highest latency that the fork's stalls can explain, or NaN if it recorded no stalls. */
     public static double maxDelayNs(final ForkResult fork) {
-        return MAX_DELAY_IN_LONGEST_STALLS * StallMetrics.maxStallNs(fork);
+        return MAX_DELAY_IN_LONGEST_STALLS * RecordedStalls.maxStallNs(fork);
     }
 
     /** Returns the fraction of the messages that stalls delayed, or NaN if it is unknown. */
     private static double delayedFraction(final ForkResult fork) {
         if (OpenLoopMetrics.count(fork, "scheduled") > 0) {
             // An open loop keeps to its schedule during a stall.
-            return StallMetrics.fraction(fork);
+            return RecordedStalls.fraction(fork);
         }
         // A closed loop has one message in flight, so each stall delays one round trip.
         final double meanRoundTripSeconds = ForkMetrics.mergedSecondary(fork, "service") / 1e9;

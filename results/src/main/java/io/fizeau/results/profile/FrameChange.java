@@ -1,5 +1,6 @@
 package io.fizeau.results.profile;
 
+import io.fizeau.results.run.ProfileLabels;
 import io.fizeau.results.run.StoredProfile;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,7 +42,7 @@ public record FrameChange(String side, String frame, double baselineNs, double v
         final Set<String> frames = new TreeSet<>();
         Stream.concat(baselineForks.stream(), candidateForks.stream()).forEach(fork -> frames.addAll(fork.keySet()));
         // Compilation is what remains of the warm-up, not a cost per message.
-        frames.remove(StoredProfile.JIT_COMPILER);
+        frames.remove(ProfileLabels.JIT_COMPILER);
         final List<FrameChange> changes = new ArrayList<>();
         for (final String frame : frames) {
             final double[] baselineNs = values(baselineForks, frame);

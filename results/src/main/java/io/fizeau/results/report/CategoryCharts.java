@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -88,7 +89,7 @@ final class CategoryCharts {
         return new Chart(
                 chart.name(),
                 title,
-                Document.joinNonEmpty(
+                Phrases.joinNonEmpty(
                         " ", chart.description(), "Point: the value in the table; band: min to max over forks."),
                 new ChartAxis("", AxisUnit.NUMBER, AxisScale.NAMES),
                 ChartAxis.of(chart, AxisScale.fitting(series)),
@@ -107,7 +108,7 @@ final class CategoryCharts {
                 final ScenarioMember member = scenario.members().get(x);
                 final String missing = isLast(i, metrics, member) ? missingText(metrics, member) : "";
                 points.add(ChartPoint.of(x + offset(i, metrics), evaluation, member, bar.metric())
-                        .withNote(Document.joinNonEmpty("; ", value(member, bar).text(), missing)));
+                        .withNote(Phrases.joinNonEmpty("; ", value(member, bar).text(), missing)));
             }
             series.add(series(bar.label(), palette.colour(bar.label()), SeriesKind.BARS, bar.metric(), points));
         }
@@ -133,7 +134,7 @@ final class CategoryCharts {
     }
 
     private String stackText(final SuiteChart chart, final ScenarioMember member) {
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 "; ",
                 chart.metrics().stream()
                         .map(segment -> value(member, segment).text())
@@ -200,7 +201,7 @@ final class CategoryCharts {
         return new Chart(
                         chart.name(),
                         title,
-                        Document.joinNonEmpty(" ", chart.description(), marks),
+                        Phrases.joinNonEmpty(" ", chart.description(), marks),
                         new ChartAxis("", AxisUnit.NUMBER, AxisScale.NAMES),
                         ChartAxis.of(chart, scale),
                         names,

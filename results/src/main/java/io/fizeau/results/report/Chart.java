@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.Document;
 import java.util.DoubleSummaryStatistics;
@@ -79,13 +80,13 @@ public record Chart(
 
     /** Returns the description, and the meaning of the special points that the chart has. */
     String caption() {
-        final String crosses = Document.joinNonEmpty(
+        final String crosses = Phrases.joinNonEmpty(
                 " or ",
                 has(PointKind.INVALID) ? "an invalid row" : "",
                 has(PointKind.UNSUSTAINED) ? "a rate that was not sustained" : "");
         final String uncertain =
                 x.scale() == AxisScale.PERCENTILE ? "Dotted: uncertain." : "A hollow point is an uncertain percentile.";
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 " ",
                 description,
                 has(PointKind.UNCERTAIN) ? uncertain : "",

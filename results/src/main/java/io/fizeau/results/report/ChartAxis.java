@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.SuiteChart;
@@ -38,7 +39,7 @@ public record ChartAxis(String label, AxisUnit unit, AxisScale scale, List<Doubl
             default -> AxisUnit.NUMBER;
         };
         final boolean namesUnit = unit == AxisUnit.NUMBER && !metric.unit().equals("#");
-        return new ChartAxis(Document.joinNonEmpty(", ", label, namesUnit ? metric.unit() : ""), unit, scale);
+        return new ChartAxis(Phrases.joinNonEmpty(", ", label, namesUnit ? metric.unit() : ""), unit, scale);
     }
 
     /** Returns the factor from the unit of a metric to that of its axis. */

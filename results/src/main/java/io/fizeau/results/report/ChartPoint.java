@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
@@ -66,7 +67,7 @@ public record ChartPoint(double x, double y, double min, double max, PointKind k
                 value.forks().min(),
                 value.forks().max(),
                 kind,
-                Document.joinNonEmpty("; ", note, value.isLowerBound() ? "lower bound (>=)" : ""));
+                Phrases.joinNonEmpty("; ", note, value.isLowerBound() ? "lower bound (>=)" : ""));
     }
 
     /** Returns a copy in another unit of the y axis. */

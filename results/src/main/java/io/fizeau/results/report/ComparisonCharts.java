@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.document.Document;
@@ -44,7 +45,7 @@ final class ComparisonCharts {
         final List<ChartSeries> ratios = new ArrayList<>();
         for (final Line line : section.lines()) {
             for (final Cell cell : line.cells()) {
-                final String category = Document.joinNonEmpty(", ", line.name(), group(cell));
+                final String category = Phrases.joinNonEmpty(", ", line.name(), group(cell));
                 if (categories.isEmpty()
                         || !categories.get(categories.size() - 1).equals(category)) {
                     categories.add(category);
@@ -129,7 +130,7 @@ final class ComparisonCharts {
         for (final Line line : section.lines()) {
             for (final Cell cell : line.cells()) {
                 final String side = cell.run().side();
-                final String name = Document.joinNonEmpty(", ", line.name(), namesSides ? side : "");
+                final String name = Phrases.joinNonEmpty(", ", line.name(), namesSides ? side : "");
                 final String colour = namesSides && section.lines().size() == 1
                         ? sideColours.colour(side)
                         : rowColours.colour(line.name());

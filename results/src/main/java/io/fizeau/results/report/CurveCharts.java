@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -67,7 +68,7 @@ final class CurveCharts {
             final int count = isCompared ? 1 : (lines.size() - 1) / MAX_LINES + 1;
             for (int i = 0; i < count; i++) {
                 charts.add(chart(
-                        Document.joinNonEmpty(", ", scenario.fullTitle(), count > 1 ? "Part " + (i + 1) : ""),
+                        Phrases.joinNonEmpty(", ", scenario.fullTitle(), count > 1 ? "Part " + (i + 1) : ""),
                         lines.subList(i * lines.size() / count, (i + 1) * lines.size() / count)));
             }
         }

@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -48,7 +49,7 @@ final class EventCharts {
         return new Chart(
                 chart.name(),
                 title,
-                Document.joinNonEmpty(" ", chart.description(), "Line: median over forks; band: min to max."),
+                Phrases.joinNonEmpty(" ", chart.description(), "Line: median over forks; band: min to max."),
                 new ChartAxis("time since the " + event + " began (ms)", AxisUnit.NUMBER, AxisScale.LINEAR),
                 new ChartAxis(chart.quantity(), AxisUnit.PERCENT, AxisScale.LINEAR, List.of(0.0, PERCENT)),
                 List.of(),

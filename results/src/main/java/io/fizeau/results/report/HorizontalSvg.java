@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.Document;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -136,7 +137,7 @@ final class HorizontalSvg {
                                 .merge(
                                         point.x(),
                                         point.note(),
-                                        (first, second) -> Document.joinNonEmpty("; ", first, second)));
+                                        (first, second) -> Phrases.joinNonEmpty("; ", first, second)));
             }
         }
         return notes;
@@ -185,7 +186,7 @@ final class HorizontalSvg {
                 .filter(note -> !note.isEmpty())
                 .collect(Collectors.joining(", "));
         final String text =
-                Document.joinNonEmpty(": ", panels.get(0).chart().categories().get(category), notes);
+                Phrases.joinNonEmpty(": ", panels.get(0).chart().categories().get(category), notes);
         for (final String line : wrap(text, NARROW_WIDTH)) {
             y += LINE_HEIGHT;
             label(0, y, line);

@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -31,7 +32,7 @@ final class LinkCharts {
     /** Returns the title of a scenario without one setting of its link. */
     static String titleWithout(final Scenario scenario, final String setting) {
         final String link = LinkParameter.of(scenario.key()).without(setting);
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 ", ", scenario.titleWithout(LinkParameter.NAME), link.isEmpty() ? "" : "link " + link);
     }
 
@@ -109,7 +110,7 @@ final class LinkCharts {
         }
         return new Chart(
                 "goodput",
-                Document.joinNonEmpty(", ", "Goodput vs. loss", title) + '.',
+                Phrases.joinNonEmpty(", ", "Goodput vs. loss", title) + '.',
                 "Payload rate at the receiver. Line: geometric mean over forks; band: min to max."
                         + (models.isEmpty()
                                 ? ""

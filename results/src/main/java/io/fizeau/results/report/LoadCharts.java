@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -139,7 +140,7 @@ final class LoadCharts {
             final double rate = scenario.key().number("rate");
             if (scenario.suite().loop() == LoadModel.OPEN && Double.isFinite(rate)) {
                 final String title =
-                        Document.joinNonEmpty(", ", scenario.suite().title(), scenario.titleWithout("rate"));
+                        Phrases.joinNonEmpty(", ", scenario.suite().title(), scenario.titleWithout("rate"));
                 for (final ScenarioMember member : scenario.members()) {
                     groups.computeIfAbsent(title, key -> new LinkedHashMap<>())
                             .computeIfAbsent(member.name(), name -> new ArrayList<>())

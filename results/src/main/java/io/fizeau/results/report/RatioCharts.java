@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
@@ -41,7 +42,7 @@ final class RatioCharts {
             final boolean hasRatio = comparison.isPresent() || (hasRatios && baselines.contains(member));
             final MetricValue value = evaluation.value(member, metric);
             final ChartPoint point = ChartPoint.of(x, evaluation, member, metric)
-                    .withNote(Document.joinNonEmpty(", ", value.text(), hasRatio ? "" : outcome));
+                    .withNote(Phrases.joinNonEmpty(", ", value.text(), hasRatio ? "" : outcome));
             values.add(new ChartSeries("", colour, SeriesKind.EVENTS, forks(x, member, metric)).inRow(row));
             values.add(new ChartSeries("", colour, SeriesKind.POINTS, List.of(point)).withMetric(metric));
             if (hasRatio) {

@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.RunEvaluation;
@@ -37,7 +38,7 @@ final class ReportTitle {
             return "What rate can " + list(names, CONFIGURATIONS) + " sustain"
                     + (limits.isEmpty() ? "" : " within " + limits) + '?';
         }
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 ": ", subject(scenarios), question(names, names(evaluation, Scenario::baselines), evaluation.checks()));
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.document.Document;
@@ -67,7 +68,7 @@ public final class RunReport {
         final Run run = table.evaluation().run();
         final Document document = table.document(true);
         page.document(document);
-        page.paragraph(Document.joinNonEmpty(" ", document.title(), startTime(run)));
+        page.paragraph(Phrases.joinNonEmpty(" ", document.title(), startTime(run)));
         if (run.hasManifest()) {
             page.details("All columns, and the warnings of each row", () -> page.document(table.document(false)));
         }

@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RowNames;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
@@ -221,7 +222,7 @@ final class ScoreCharts {
     private String title(final List<ScenarioMember> rows, final List<String> fixed) {
         final ScenarioMember first = rows.get(0);
         final String benchmark = benchmarkName(first);
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 ", ",
                 !differing(rows).contains(BENCHMARK) ? benchmark : isOneClass(rows) ? RowKey.className(benchmark) : "",
                 name(

@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -104,7 +105,7 @@ final class SuiteCharts {
     /** Draws scenarios that differ only in the chart's parameter, and share the rest of their title. */
     private Optional<Chart> draw(final SuiteChart chart, final String sharedTitle, final List<Scenario> group) {
         final Scenario first = group.get(0);
-        final String title = Document.joinNonEmpty(", ", first.suite().title(), sharedTitle) + ": " + chart.quantity();
+        final String title = Phrases.joinNonEmpty(", ", first.suite().title(), sharedTitle) + ": " + chart.quantity();
         final String fullTitle = first.fullTitle() + ": " + chart.quantity() + '.';
         return switch (chart.form()) {
             case TREND, POINTS -> {

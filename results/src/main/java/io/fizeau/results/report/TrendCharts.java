@@ -1,5 +1,6 @@
 package io.fizeau.results.report;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -77,7 +78,7 @@ final class TrendCharts {
         return Optional.of(new Chart(
                 chart.name(),
                 subject + " vs. " + axisLabel(parameter) + '.',
-                Document.joinNonEmpty(
+                Phrases.joinNonEmpty(
                         " ", chart.description(), "Point: the value in the table; band: min to max over forks."),
                 new ChartAxis(axisLabel(parameter), AxisUnit.NUMBER, scale),
                 ChartAxis.of(chart, chart.linear() ? AxisScale.LINEAR : AxisScale.fitting(series)),

@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.Document;
 import java.util.Arrays;
 import java.util.Collections;
@@ -135,7 +136,7 @@ public record JvmDescription(
 
     /** Returns a text such as {@code JDK 21.0.2, ZGC, -XX:+UseZGC}; empty if nothing is known. */
     public String text() {
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 ", ", version.isEmpty() ? "" : "JDK " + version, collector, String.join(" ", options));
     }
 

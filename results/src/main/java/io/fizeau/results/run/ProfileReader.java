@@ -1,5 +1,6 @@
 package io.fizeau.results.run;
 
+import io.fizeau.results.document.Phrases;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.document.Document;
 import java.io.ByteArrayOutputStream;
@@ -65,7 +66,7 @@ public final class ProfileReader {
         final RowKey row = new RowKey(JsonFile.text(fork, "benchmark"), JsonFile.textMap(fork.path("params")));
         if (fork.has("failure")) {
             throw file.invalid("profiling "
-                    + Document.joinNonEmpty(
+                    + Phrases.joinNonEmpty(
                             " ", row.transport().isEmpty() ? row.simpleName() : row.transport(), row.variant())
                     + " failed: " + JsonFile.text(fork, "failure"));
         }
@@ -74,7 +75,7 @@ public final class ProfileReader {
             throw file.invalid("is damaged: \"messages\" must be a positive number");
         }
         final List<StoredProfile> sides = new ArrayList<>();
-        for (final String side : List.of(StoredProfile.CLIENT, StoredProfile.SERVER, StoredProfile.BOTH)) {
+        for (final String side : List.of(ProfileLabels.CLIENT, ProfileLabels.SERVER, ProfileLabels.BOTH)) {
             final JsonNode totals = fork.path("sides").path(side);
             if (totals.isObject()) {
                 final double contextSwitches = JsonFile.number(totals, "contextSwitches");
@@ -133,10 +134,10 @@ public final class ProfileReader {
         final String cpuNs = line.substring(spaceIndex + 1);
         final List<String> frames =
                 List.of(line.substring(0, Math.max(0, spaceIndex)).split(";", -1));
-        final boolean isWork = frames.get(0).equals(StoredProfile.WORK);
+        final boolean isWork = frames.get(0).equals(ProfileLabels.WORK);
         if (!CPU_TIME.matcher(cpuNs).matches()
                 || frames.size() < 2
-                || !(isWork || frames.get(0).equals(StoredProfile.EMPTY_POLLS))) {
+                || !(isWork || frames.get(0).equals(ProfileLabels.EMPTY_POLLS))) {
             return false;
         }
         final List<String> stack = frames.subList(Math.max(1, frames.size() - MAX_DEPTH), frames.size()).stream()

@@ -132,7 +132,7 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
             return new SloCheck(SloVerdict.FAILS, "requests failed", SloCause.SATURATION);
         }
         if (Saturation.isOverloaded(fork)) {
-            return LinkLoad.of(fork).isRelayLimited()
+            return ForkMetrics.linkLoad(fork).isRelayLimited()
                     ? new SloCheck(SloVerdict.FAILS, "the link emulator was too slow", SloCause.EMULATOR)
                     : new SloCheck(
                             SloVerdict.FAILS,

@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Counter;
@@ -71,7 +72,7 @@ final class CpuColumn {
         final double serverBusy =
                 RowMetrics.value(row, Counter.SERVER_BUSY.metric()).value();
         final boolean isPaced = OpenLoopMetrics.isOpenLoop(row)
-                || row.successfulForks().stream().map(LinkLoad::of).anyMatch(LinkLoad::isPresent)
+                || row.successfulForks().stream().map(ForkMetrics::linkLoad).anyMatch(LinkLoad::isPresent)
                 || clientBusy + serverBusy < MIN_BUSY_FRACTION;
         return isPaced
                 && (isMostlyIdle(share(row, Metrics.CLIENT_CPU).value(), clientBusy)

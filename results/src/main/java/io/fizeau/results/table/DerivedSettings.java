@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -82,7 +83,7 @@ final class DerivedSettings {
             options.keySet().removeAll(shared.keySet());
             parts.add(options.isEmpty() ? "" : name + ": " + text(options));
         });
-        final String text = Document.joinNonEmpty("; ", parts.toArray(String[]::new));
+        final String text = Phrases.joinNonEmpty("; ", parts.toArray(String[]::new));
         return text.isEmpty() ? "" : suite + ": " + text;
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -102,7 +103,7 @@ public final class EffectTables {
             final Scenario scenario = evaluation.scenario(choice.baseline().key());
             final String prefix = choices.size() == 1
                     ? ""
-                    : Document.joinNonEmpty(
+                    : Phrases.joinNonEmpty(
                                     ", ", scenario.suite().title(), scenario.titleWithout(TuningStage.PARAMETER))
                             + ": ";
             final boolean isTested =

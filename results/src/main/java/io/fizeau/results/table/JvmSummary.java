@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
@@ -84,7 +85,7 @@ final class JvmSummary {
                 final String serverText = server.apply(row);
                 texts.put(
                         row.key(),
-                        Document.joinNonEmpty(
+                        Phrases.joinNonEmpty(
                                 "; ",
                                 clientText,
                                 serverText.isEmpty() || serverText.equals(clientText) ? "" : "server " + serverText));
@@ -107,7 +108,7 @@ final class JvmSummary {
         final Optional<JvmDescription> shared =
                 rows.stream().flatMap(row -> side.apply(row).stream()).reduce(JvmDescription::sharedWith);
         return row -> side.apply(row)
-                .flatMap(jvm -> shared.map(all -> Document.joinNonEmpty(
+                .flatMap(jvm -> shared.map(all -> Phrases.joinNonEmpty(
                         ", ",
                         jvm.collector().equals(all.collector()) ? "" : jvm.collector(),
                         jvm.maxHeapBytes().equals(all.maxHeapBytes())
@@ -128,7 +129,7 @@ final class JvmSummary {
             final List<ForkResult> forks = rowsOf(run, variant.name()).stream()
                     .flatMap(row -> row.successfulForks().stream())
                     .toList();
-            final String text = Document.joinNonEmpty("; ", gcActivity(forks, "client"), gcActivity(forks, "server"));
+            final String text = Phrases.joinNonEmpty("; ", gcActivity(forks, "client"), gcActivity(forks, "server"));
             if (!text.isEmpty()) {
                 lines.add(variant.name() + " (" + NumberFormats.pluralize(forks.size(), "fork") + "): " + text);
             }

@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
@@ -23,7 +24,7 @@ final class MethodSummary {
         return run.hasManifest()
                         && run.rows().stream()
                                 .anyMatch(row -> !row.successfulForks().isEmpty())
-                ? Document.joinNonEmpty(
+                ? Phrases.joinNonEmpty(
                         " ",
                         run.sendsRequests() ? "Warm clients in place of forks." : "",
                         describeSlicing(run),

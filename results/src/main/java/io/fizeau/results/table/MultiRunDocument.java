@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.ComparisonDesign;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.ManifestDifference;
@@ -91,7 +92,7 @@ final class MultiRunDocument {
             notes.add(layout.hasRanges() ? "A column has the range over its runs." : "");
             notes.add(
                     hasRatios
-                            ? Document.joinNonEmpty(
+                            ? Phrases.joinNonEmpty(
                                     " ",
                                     "In parentheses: the ratio to "
                                             + runs.get(0).name() + '.',
@@ -321,7 +322,7 @@ final class MultiRunDocument {
     }
 
     private static String marks(final List<AlignedTable> tables, final boolean hasUnclearRatio) {
-        final String text = Document.joinNonEmpty(
+        final String text = Phrases.joinNonEmpty(
                 "; ",
                 hasUnclearRatio ? SideBySideTables.UNCLEAR_MARK + " marks a ratio without a clear verdict" : "",
                 cells(tables).anyMatch(cell -> cell.value().isUncertain()) ? "~ marks an uncertain value" : "");

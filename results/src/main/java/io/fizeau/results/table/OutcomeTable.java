@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
@@ -254,7 +255,7 @@ final class OutcomeTable {
                     .findFirst()
                     .ifPresent(text -> parts.add("wait=" + text));
         }
-        return Document.joinNonEmpty(", ", parts.toArray(String[]::new));
+        return Phrases.joinNonEmpty(", ", parts.toArray(String[]::new));
     }
 
     /** Returns the part of the title that describes the rows, and that their {@linkplain #name names} omit. */

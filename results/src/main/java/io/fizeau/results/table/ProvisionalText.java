@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
@@ -103,6 +104,6 @@ public final class ProvisionalText {
                 .map(SuiteColumn::heading)
                 .findFirst()
                 .orElse(metric.label());
-        return Document.joinNonEmpty(", ", title, heading) + " so far: " + rows;
+        return Phrases.joinNonEmpty(", ", title, heading) + " so far: " + rows;
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.NamedRun;
@@ -142,7 +143,7 @@ final class RowAligner {
     }
 
     private static String title(final Source source, final Collection<String> parts) {
-        return Document.joinNonEmpty(", ", source.scenario().suite().title(), String.join(", ", parts));
+        return Phrases.joinNonEmpty(", ", source.scenario().suite().title(), String.join(", ", parts));
     }
 
     /** Groups the scenarios that have the same key or a matching row. Without a suite, the metric tells JMH's modes apart. */
@@ -244,7 +245,7 @@ final class RowAligner {
         names.forEach((key, name) ->
                 paramsByName.computeIfAbsent(name, any -> new ArrayList<>()).add(key.params()));
         final Map<RowKey, String> unique = new LinkedHashMap<>(names);
-        unique.replaceAll((key, name) -> Document.joinNonEmpty(
+        unique.replaceAll((key, name) -> Phrases.joinNonEmpty(
                 " ",
                 Stream.concat(
                                 Stream.of(name),
@@ -291,7 +292,7 @@ final class RowAligner {
                     final RowKey key = new RowKey("", params);
                     names.putIfAbsent(
                             key,
-                            Document.joinNonEmpty(
+                            Phrases.joinNonEmpty(
                                     ", ", curve.name(), curve.scenario(), limits.isEmpty() ? "" : "limit " + limits));
                     final List<Cell> ofCurve = cells.computeIfAbsent(key, any -> new ArrayList<>());
                     ofCurve.add(maxRate(run, curve, ofCurve));

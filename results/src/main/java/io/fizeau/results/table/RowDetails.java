@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
@@ -193,8 +194,8 @@ public record RowDetails(RunEvaluation evaluation, List<Row> rows) implements Co
                         NumberFormats.duration(latencyNs(row, fork, "p50")),
                         MetricValue.of(RowMetrics.read(row, Metrics.P99), List.of(fork))
                                 .text(),
-                        NumberFormats.percent(StallMetrics.fraction(fork)),
-                        NumberFormats.duration(StallMetrics.maxStallNs(fork)),
+                        NumberFormats.percent(RecordedStalls.fraction(fork)),
+                        NumberFormats.duration(RecordedStalls.maxStallNs(fork)),
                         NumberFormats.percent(ForkMetrics.secondary(fork, WarmUpMetrics.JIT)),
                         warmUp(fork),
                         fork.entry().reason())));
@@ -270,8 +271,8 @@ public record RowDetails(RunEvaluation evaluation, List<Row> rows) implements Co
                 .with("per_second", ForkMetrics.throughputPerSecond(fork))
                 .with("p50_ns", latencyNs(row, fork, "p50"))
                 .with("p99_ns", latencyNs(row, fork, "p99"))
-                .with("stall_fraction", StallMetrics.fraction(fork))
-                .with("max_stall_ns", StallMetrics.maxStallNs(fork))
+                .with("stall_fraction", RecordedStalls.fraction(fork))
+                .with("max_stall_ns", RecordedStalls.maxStallNs(fork))
                 .with("reason", fork.entry().reason());
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
@@ -101,7 +102,7 @@ final class RunDocument {
         }
         if (hasUncertainValue(tables)) {
             notes.add(new LabeledText(
-                    "note", Document.joinNonEmpty(": ", "~ marks an uncertain value", uncertainties()) + '.'));
+                    "note", Phrases.joinNonEmpty(": ", "~ marks an uncertain value", uncertainties()) + '.'));
         }
 
         if (JvmSummary.variantsDiffer(run)) {
@@ -202,7 +203,7 @@ final class RunDocument {
                                 "loaded",
                                 VariantSummary.libraries(
                                         run,
-                                        key -> Document.joinNonEmpty(
+                                        key -> Phrases.joinNonEmpty(
                                                 " ", run.transportName(key.transport()), key.simpleName()))))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
@@ -408,7 +409,7 @@ final class RunDocument {
                 .filter(headings::contains)
                 .collect(Collectors.joining(", "));
         final Set<String> legend = new LinkedHashSet<>();
-        legend.add(Document.joinNonEmpty(
+        legend.add(Phrases.joinNonEmpty(
                 " ",
                 "Times and rates are geometric means over forks, and from p90 on, percentiles of all samples; range: lowest to highest fork.",
                 perMessageHeadings.isEmpty() ? "" : perMessageHeadings + ": client/server.",

@@ -1,5 +1,7 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.metric.RecordedStalls;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.diagnosis.HostStalls;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
@@ -57,20 +59,20 @@ final class RunHeader {
     /** Returns the machine, the JVM and the network, and says if the run is incomplete. */
     String environment() {
         if (!run.hasManifest()) {
-            return incompletePrefix(manifest.incompleteReason()) + Document.joinNonEmpty(", ", "JMH results", jdks());
+            return incompletePrefix(manifest.incompleteReason()) + Phrases.joinNonEmpty(", ", "JMH results", jdks());
         }
         final HostDescription host = HostDescription.of(manifest.host());
-        final String cpus = Document.joinNonEmpty(
+        final String cpus = Phrases.joinNonEmpty(
                 " ",
                 host.cpuCount().isEmpty() ? "" : "on " + host.cpuCount(),
                 host.cpu().isEmpty() ? "" : '(' + host.cpu() + ')');
         final String jvm = JvmSummary.sharedText(run);
         final RoundCounts rounds = manifest.rounds();
-        return incompletePrefix(Document.joinNonEmpty(
+        return incompletePrefix(Phrases.joinNonEmpty(
                         ", ", manifest.incompleteReason(), manifest.sweep().isPresent() ? "" : roundCounts(rounds)))
-                + Document.joinNonEmpty(
+                + Phrases.joinNonEmpty(
                         ", ",
-                        Document.joinNonEmpty(" ", "Fizeau", valueOrEmpty(manifest.build(), "version"), cpus),
+                        Phrases.joinNonEmpty(" ", "Fizeau", valueOrEmpty(manifest.build(), "version"), cpus),
                         jvm.isEmpty() || JvmSummary.variantsDiffer(run) ? jdks() : jvm,
                         manifest.isJarRun() ? "" : topology().toLowerCase(Locale.ROOT),
                         isUnpinned() ? "threads " + NOT_PINNED : "");
@@ -114,7 +116,7 @@ final class RunHeader {
         final String reason = manifest.incompleteReason();
         return incompletePrefix((reason.isEmpty() ? "" : reason + ", ") + roundCounts)
                 + label + ": "
-                + Document.joinNonEmpty(
+                + Phrases.joinNonEmpty(
                         ", ",
                         topology().isEmpty() ? "topology unknown" : topology(),
                         manifest.preset().isEmpty() ? "" : "preset " + manifest.preset(),
@@ -149,7 +151,7 @@ final class RunHeader {
     /** Returns the non-empty header lines. */
     List<LabeledText> lines() {
         return Stream.of(
-                        new LabeledText("when", Document.joinNonEmpty("; ", startAndDuration(), build())),
+                        new LabeledText("when", Phrases.joinNonEmpty("; ", startAndDuration(), build())),
                         new LabeledText("machine", machine()),
                         new LabeledText("network", network()),
                         new LabeledText("path", path()),
@@ -162,7 +164,7 @@ final class RunHeader {
 
     private String startAndDuration() {
         try {
-            return Document.joinNonEmpty(
+            return Phrases.joinNonEmpty(
                     ", ", TIMESTAMP_FORMAT.format(Instant.parse(manifest.startedAt())), duration());
         } catch (final DateTimeException ignored) {
             return manifest.startedAt();
@@ -182,7 +184,7 @@ final class RunHeader {
         final String version = valueOrEmpty(manifest.build(), "version");
         final String commit = valueOrEmpty(manifest.build(), "gitCommit");
         final String modifiedSuffix = valueOrEmpty(manifest.build(), "gitDirty").equals("true") ? " (modified)" : "";
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 ", ",
                 version.isEmpty() ? "" : "fizeau " + version,
                 commit.isEmpty()
@@ -192,7 +194,7 @@ final class RunHeader {
 
     String machine() {
         final HostDescription host = HostDescription.of(manifest.host());
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 ", ", valueOrEmpty(manifest.host(), "cpuModel"), host.cpuCount(), host.kernel(), jdks());
     }
 
@@ -287,9 +289,9 @@ final class RunHeader {
     /** Returns the mean stalled fraction and the longest stall, or an empty string if no fork recorded stalls. */
     String stalls() {
         final double fraction = stalledFraction();
-        final double ownFraction = mean(StallMetrics::fraction) - fraction;
+        final double ownFraction = mean(RecordedStalls::fraction) - fraction;
         final double maxNs =
-                ForkMetrics.summarize(forks(), StallMetrics::maxStallNs).max();
+                ForkMetrics.summarize(forks(), RecordedStalls::maxStallNs).max();
         return Double.isNaN(fraction)
                 ? ""
                 : "host stalls: " + NumberFormats.percent(fraction) + " of run time"

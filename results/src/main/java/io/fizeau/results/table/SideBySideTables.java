@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.NamedRun;
 import io.fizeau.results.compare.Verdict;
@@ -94,7 +95,7 @@ final class SideBySideTables {
     }
 
     private static String title(final AlignedTable table) {
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 ": ",
                 table.title(),
                 hasOneMetric(table) ? table.sections().get(0).metric().label() : "");
@@ -109,7 +110,7 @@ final class SideBySideTables {
     }
 
     private static void addHeading(final Grid grid, final AlignedTable table, final Section section) {
-        final String heading = Document.joinNonEmpty(
+        final String heading = Phrases.joinNonEmpty(
                 ": ",
                 section.heading(),
                 hasOneMetric(table) ? "" : section.metric().label());
@@ -182,7 +183,7 @@ final class SideBySideTables {
         grid.add(texts(
                 INDENT + line.name(),
                 line.cells(),
-                cells -> Document.joinNonEmpty(" ", value(cells), ratioToFirst(cells)),
+                cells -> Phrases.joinNonEmpty(" ", value(cells), ratioToFirst(cells)),
                 line.cells().stream().allMatch(Cell::isBaseline) ? "baseline" : ""));
         byBaseline(line)
                 .forEach((baseline, cells) -> grid.add(
@@ -326,7 +327,7 @@ final class SideBySideTables {
         for (final Section section : table.sections()) {
             addHeading(grid, table, section);
             for (final Line line : section.lines()) {
-                grid.addHeading(Document.joinNonEmpty(
+                grid.addHeading(Phrases.joinNonEmpty(
                         ": ", INDENT + line.name(), byBaseline(line).size() == 1 ? verdicts(line.pairedCells()) : ""));
                 for (final Cell cell : line.cells()) {
                     final List<String> texts = List.of(

@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
@@ -107,7 +108,7 @@ final class SuiteTable {
         }
         final Grid grid = new Grid(gridColumns.toArray(GridColumn[]::new));
         for (final Scenario scenario : scenarios) {
-            final String heading = Document.joinNonEmpty("; ", scenario.title(), ratioHeading(scenario));
+            final String heading = Phrases.joinNonEmpty("; ", scenario.title(), ratioHeading(scenario));
             if (!heading.isEmpty()) {
                 grid.addHeading(heading);
             }

@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
@@ -68,7 +69,7 @@ final class SweepDocument {
                 Stream.concat(
                                 curves.stream()
                                         .map(curve -> new DocumentTable(
-                                                Document.joinNonEmpty(
+                                                Phrases.joinNonEmpty(
                                                         ", ", curve.name(), curve.scenario(), curve.waitStrategy()),
                                                 grid(curve),
                                                 results(curve))),
@@ -82,7 +83,7 @@ final class SweepDocument {
         return curves.stream()
                 .map(curve -> new LabeledText(
                         Document.SUMMARY_LABEL,
-                        Document.joinNonEmpty(", ", curve.name(), curve.scenario()) + ": max rate "
+                        Phrases.joinNonEmpty(", ", curve.name(), curve.scenario()) + ": max rate "
                                 + curve.maxRateSummary()
                                 + curve.diagnosis(run)
                                         .map(diagnosis -> ", limited by "

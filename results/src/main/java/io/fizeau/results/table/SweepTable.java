@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RowNames;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
@@ -184,7 +185,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 key.variant().isEmpty()
                         ? run.transportName(key.transport())
                         : key.variant() + ": " + run.manifest().serverOptions().client(key.transport()),
-                Document.joinNonEmpty(
+                Phrases.joinNonEmpty(
                         ", ",
                         key.workloadLabel(),
                         key.param("impair"),

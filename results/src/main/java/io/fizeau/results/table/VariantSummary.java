@@ -1,5 +1,6 @@
 package io.fizeau.results.table;
 
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.run.DeclaredServerOptions;
@@ -66,7 +67,7 @@ final class VariantSummary {
                 ? List.of()
                 : variants.stream()
                         .map(variant -> variant.name() + ": "
-                                + Document.joinNonEmpty(
+                                + Phrases.joinNonEmpty(
                                         ", ",
                                         differingProperties.stream()
                                                 .map(property -> property.apply(variant))

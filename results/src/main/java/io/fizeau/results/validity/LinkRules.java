@@ -1,5 +1,7 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.metric.ForkMetrics;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.diagnosis.Diagnosis;
@@ -79,7 +81,7 @@ final class LinkRules {
 
     private static Optional<Finding> slowEmulator(
             final List<ForkResult> forks, final Predicate<LinkLoad> isTooSlow, final String template) {
-        final long count = forks.stream().map(LinkLoad::of).filter(isTooSlow).count();
+        final long count = forks.stream().map(ForkMetrics::linkLoad).filter(isTooSlow).count();
         return count == 0
                 ? Optional.empty()
                 : Optional.of(Finding.of(
@@ -99,7 +101,7 @@ final class LinkRules {
             case "DELAY_INACCURATE" ->
                 Stream.of(Finding.of(
                         FindingKind.LINK_EMULATOR_LIMITED,
-                        !StallMetrics.isRecorded(row) && !isRarelyInaccurate(row),
+                        !RecordedStalls.isRecorded(row) && !isRarelyInaccurate(row),
                         "link delay inaccurate",
                         "emulated link: {detail}",
                         detail));

@@ -1,5 +1,6 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.OpenLoopMetrics;
@@ -55,7 +56,7 @@ final class OpenLoopRules {
 
     /** Warns if the schedule lag explains the row's p99. Recorded stalls and pauses cause lag, and are reported instead. */
     private static Stream<Finding> scheduleLag(final Row row) {
-        if (StallMetrics.isRecorded(row)) {
+        if (RecordedStalls.isRecorded(row)) {
             return Stream.empty();
         }
         final double lagNs = RowMetrics.value(row, Metrics.percentile(Metrics.SCHEDULE_LAG.id()))

@@ -1,5 +1,6 @@
 package io.fizeau.results.validity;
 
+import io.fizeau.results.metric.WarmUpRules;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
@@ -457,11 +458,11 @@ final class ValidityRules {
 
     private static Stream<Finding> checkWarmUp(final Run run, final Row row) {
         final String advice = Advice.LONGER_WARM_UP.text(run);
-        if (WarmUpMetrics.isDrifting(row.successfulForks())) {
+        if (WarmUpRules.isDrifting(row.successfulForks())) {
             return Stream.of(Finding.warning(
                     FindingKind.WARM_UP_UNSETTLED, NO_STEADY_STATE + advice, "the score was still drifting"));
         }
-        if (!WarmUpMetrics.isUnsettled(row.successfulForks())) {
+        if (!WarmUpRules.isUnsettled(row.successfulForks())) {
             return Stream.empty();
         }
         return Stream.of(

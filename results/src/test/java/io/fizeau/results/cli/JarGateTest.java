@@ -1,5 +1,6 @@
 package io.fizeau.results.cli;
 
+import io.fizeau.results.run.HostFields;
 import static io.fizeau.results.cli.RunCommands.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -108,7 +109,7 @@ class JarGateTest {
 
     private Path run(String mode, String note, Function<Boolean, String> primary, Function<Boolean, String> secondary) {
         RunFolderBuilder run = new RunFolderBuilder(folder);
-        run.manifest().put("topology", JarRows.TOPOLOGY).withObject("/host").put(ClockResolution.HOST_FIELD, "10");
+        run.manifest().put("topology", JarRows.TOPOLOGY).withObject("/host").put(HostFields.CLOCK_RESOLUTION, "10");
         for (String variant : List.of("base", "candidate")) {
             run.manifest().withArray("variants").addObject().put("name", variant);
             boolean isBase = variant.equals("base");

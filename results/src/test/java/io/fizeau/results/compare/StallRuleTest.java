@@ -1,5 +1,6 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.metric.RecordedStalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
@@ -140,7 +141,7 @@ class StallRuleTest {
     void shouldRejectTheOpenLoopP99ButNotTheP50OfAReferenceRun() {
         final List<Row> rows = RunReader.read(Path.of("reference", "quick.zip")).rows().stream()
                 .filter(row -> !Double.isNaN(
-                        StallMetrics.maxStallNs(row.successfulForks().get(0))))
+                        RecordedStalls.maxStallNs(row.successfulForks().get(0))))
                 .toList();
 
         assertThat(rows).filteredOn(OpenLoopMetrics::isOpenLoop).isNotEmpty().allSatisfy(row -> {

@@ -52,7 +52,7 @@ final class HelpCommand implements Callable<Integer> {
             }
         }
         lines.addAll(ExitStatus.summary());
-        lines.add("FIZEAU_JAVA selects the java executable. --version prints the version.");
+        lines.add("FIZEAU_JAVA selects the java that is measured. --version prints the version.");
         return String.join("\n", lines) + '\n';
     }
 

@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
+import io.fizeau.results.document.Phrases;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
@@ -307,7 +308,7 @@ final class PlanPrinter implements RunListener {
                     + schedule.rows().stream()
                             .map(suite)
                             .distinct()
-                            .map(name -> Document.joinNonEmpty(
+                            .map(name -> Phrases.joinNonEmpty(
                                     " ",
                                     name,
                                     NumberFormats.estimate(schedule.estimatedDuration(row ->
@@ -322,7 +323,7 @@ final class PlanPrinter implements RunListener {
 
     private void printOptions(final Experiment experiment, final Schedule schedule) {
         final int profiledForks = ProfileRunner.ROUNDS * schedule.rows().size();
-        final String options = Document.joinNonEmpty(
+        final String options = Phrases.joinNonEmpty(
                 "; ",
                 experiment.get(FLAMEGRAPH) ? "flame graphs from " + profiledForks + " extra forks" : "",
                 experiment.get(WHY) ? "up to 3 interventions per row afterwards" : "",
@@ -397,7 +398,7 @@ final class PlanPrinter implements RunListener {
 
     private static String describe(final PreparedVariant prepared, final DeclaredServerOptions serverOptions) {
         final PlannedVariant variant = prepared.definition();
-        return Document.joinNonEmpty(
+        return Phrases.joinNonEmpty(
                 ", ",
                 serverOptions.client(variant.transport()),
                 DeclaredServerOptions.describe(serverOptions.of(variant.transport())),
@@ -430,7 +431,7 @@ final class PlanPrinter implements RunListener {
                 + (manifest.isEmpty() ? "" : " on " + ControlCharacters.escape(RemoteManifest.hostName(manifest))));
         for (final PreparedVariant variant : variants) {
             if (!variant.jvmCommand().isEmpty()) {
-                println(Document.joinNonEmpty(" ", "JVM", variant.definition().name()) + ": "
+                println(Phrases.joinNonEmpty(" ", "JVM", variant.definition().name()) + ": "
                         + String.join(" ", variant.jvmCommand()));
             }
         }

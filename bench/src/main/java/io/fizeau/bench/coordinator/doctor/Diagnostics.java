@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.doctor;
 
+import io.fizeau.results.run.HostFields;
 import io.fizeau.bench.common.host.ClockProbe;
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.pin.CoreToCoreLatency;
@@ -125,7 +126,7 @@ public record Diagnostics(Map<String, String> host, HostFiles files) {
     private DiagnosticFinding clockFinding(final double costNs) {
         final String source = host.getOrDefault("clockSource", HostFiles.UNAVAILABLE);
         final String text = (HostFiles.isAvailable(source) ? source + ", " : "") + Math.round(costNs)
-                + " ns per read, resolution " + host.get(ClockResolution.HOST_FIELD) + " ns";
+                + " ns per read, resolution " + host.get(HostFields.CLOCK_RESOLUTION) + " ns";
         final boolean canUseTsc = !source.equals("tsc")
                 && List.of(host.getOrDefault("clockSources", "").split(" ")).contains("tsc");
         final String remedy = canUseTsc ? "boot with clocksource=tsc" : "use another host for them";

@@ -1,5 +1,7 @@
 package io.fizeau.bench.coordinator.experiment;
 
+import org.openjdk.jmh.util.Utils;
+import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.core.error.TransportException;
 import java.io.File;
 import java.io.IOException;
@@ -19,6 +21,11 @@ public final class JdkLocator {
     private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d+)");
 
     private JdkLocator() {}
+
+    /** Returns the executable of forks that name none: the user's default, even if the launcher found it too old for this process. */
+    public static String defaultExecutable() {
+        return BenchProperties.defaultJava().map(Path::toString).orElseGet(Utils::getCurrentJvm);
+    }
 
     /** Returns whether a value is a feature version such as {@code 25}, and not a path. */
     static boolean isVersion(final String value) {

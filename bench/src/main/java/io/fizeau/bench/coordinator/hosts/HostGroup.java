@@ -63,6 +63,9 @@ final class HostGroup implements ClientFiles, AutoCloseable {
             done
             """;
 
+    /** The launcher's command for a main class that runs on the host's default JVM, which may be older than Fizeau's own. */
+    private static final String MEASURED_JAVA = "measured-java";
+
     private final HostsRequest request;
     private final Path scratchDirectory;
     private final List<HostShell> hosts = new ArrayList<>();
@@ -165,7 +168,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         final String manifest = checkedManifest(
                 host.name(),
                 host.query(hostWithoutManifest.launcherScript(
-                        List.of("java", RemoteManifest.class.getName(), host.name(), address, host.resolvedName()))));
+                        List.of(MEASURED_JAVA, RemoteManifest.class.getName(), host.name(), address, host.resolvedName()))));
         return new PreparedHost(host, home, RemoteManifest.valueAt(manifest, "/address"), manifest);
     }
 
@@ -345,7 +348,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         final JvmCommand jvm =
                 runtimes.get(LaunchPlan.CLIENT).translate(launch.jvm(), runtimes.get(launch.hostIndex()));
         final List<String> launcherArguments =
-                new ArrayList<>(List.of("java", "-D" + HeartbeatInputStream.PROPERTY + "=true"));
+                new ArrayList<>(List.of(MEASURED_JAVA, "-D" + HeartbeatInputStream.PROPERTY + "=true"));
         request.payloadFile()
                 .ifPresent(file -> launcherArguments.add(
                         "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + path(target.host(), file)));

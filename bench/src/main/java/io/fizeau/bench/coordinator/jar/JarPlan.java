@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.results.document.Phrases;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ADAPTIVE;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AFFECTED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
@@ -372,7 +373,7 @@ public final class JarPlan implements RowPlan {
                             + fork.measurement();
             final String slices = schedule.slicedRows().contains(row)
                     ? "time-sliced"
-                    : Document.joinNonEmpty(
+                    : Phrases.joinNonEmpty(
                             ": ", "not sliced", schedule.unslicedReasons().getOrDefault(row, ""));
             lines.add(row.scenarioLabel() + ": " + iterations + ", " + slices);
         }

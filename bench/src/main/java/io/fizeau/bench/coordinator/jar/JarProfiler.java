@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.results.run.ProfileLabels;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.common.profile.ExternalProfiler;
@@ -89,6 +90,6 @@ final class JarProfiler implements ForkProfiler {
                 Instant.ofEpochMilli(value.applyAsLong(ProfileWindow.END_MS)),
                 cpuNsByThread,
                 value.applyAsLong(ProfileWindow.CPU_NS));
-        return new ProfiledFork(value.applyAsLong(ProfileWindow.OPERATIONS), Map.of(StoredProfile.BOTH, profile));
+        return new ProfiledFork(value.applyAsLong(ProfileWindow.OPERATIONS), Map.of(ProfileLabels.BOTH, profile));
     }
 }

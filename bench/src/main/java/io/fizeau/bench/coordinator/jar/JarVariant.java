@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.jar;
 
+import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.source.RevisionTree;
@@ -57,7 +58,7 @@ record JarVariant(PlannedVariant definition, List<Path> code, List<Path> librari
     }
 
     String executable() {
-        return definition.java().isEmpty() ? Utils.getCurrentJvm() : definition.java();
+        return definition.java().isEmpty() ? JdkLocator.defaultExecutable() : definition.java();
     }
 
     LibrarySwap swap() {

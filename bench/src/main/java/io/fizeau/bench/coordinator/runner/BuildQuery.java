@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
@@ -25,7 +26,7 @@ import org.openjdk.jmh.util.Utils;
  * Used by one thread.
  *
  * @param name the option that selects the build or the JVM, with its value.
- * @param java the {@code java} executable; empty for that of this process.
+ * @param java the {@code java} executable; empty for the default one.
  * @param plugins the class paths of its plug-ins.
  */
 record BuildQuery(String name, String java, String classPath, String plugins) {
@@ -70,7 +71,7 @@ record BuildQuery(String name, String java, String classPath, String plugins) {
 
     private List<String> command(final List<String> arguments) {
         final List<String> command = new ArrayList<>();
-        command.add(java.isEmpty() ? Utils.getCurrentJvm() : java);
+        command.add(java.isEmpty() ? JdkLocator.defaultExecutable() : java);
         command.addAll(List.of(BenchmarkJvm.ADD_OPENS, BenchmarkJvm.NATIVE_ACCESS));
         command.addAll(PluginLoader.jvmArguments(plugins));
         command.add("-cp");

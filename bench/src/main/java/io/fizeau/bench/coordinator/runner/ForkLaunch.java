@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LibrarySwap;
 import io.fizeau.bench.coordinator.source.CodeHash;
@@ -23,8 +24,7 @@ import org.openjdk.jmh.util.Utils;
 /**
  * The launch configuration of a variant's forks. The forks' servers inherit the same configuration. Immutable.
  *
- * @param java the {@code java} executable; empty to use the one that the benchmark declares, or else the one that runs
- *     this process.
+ * @param java the {@code java} executable; empty to use the one that the benchmark declares, or else the default one.
  * @param jvmArgs the user's JVM options.
  * @param plugins the class paths of the plug-ins, in the syntax of {@link PluginLoader#toPropertyValue}.
  * @param benchmarks the benchmarks of the variant's build by fully qualified name. They supply the default JVM options.
@@ -100,7 +100,7 @@ public record ForkLaunch(
 
     /** Returns the executable of a benchmark's forks. */
     public String java(final String benchmark) {
-        return java.isEmpty() ? entry(benchmark).getJvm().orElse(Utils.getCurrentJvm()) : java;
+        return java.isEmpty() ? entry(benchmark).getJvm().orElse(JdkLocator.defaultExecutable()) : java;
     }
 
     /**

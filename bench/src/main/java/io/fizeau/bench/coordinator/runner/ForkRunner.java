@@ -200,7 +200,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
             link.beforeFork(row, round);
         } catch (final RuntimeException e) {
             return outcomeFactory(row, notes.file())
-                    .create(null, RunningFork.reason(e), startedAt)
+                    .create(null, FailureReason.of(e), startedAt)
                     .withNotes(link.afterFork());
         }
         if (WorkloadLabel.isRequest(row.params())) {

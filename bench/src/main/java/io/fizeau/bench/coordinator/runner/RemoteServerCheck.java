@@ -35,8 +35,6 @@ import java.util.stream.Stream;
  * interface that the server's host lacks, which then gives one error instead of many failed forks. Stateless.
  */
 public final class RemoteServerCheck {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
-
     private RemoteServerCheck() {}
 
     /**
@@ -68,7 +66,7 @@ public final class RemoteServerCheck {
             command.addAll(launch.jvmArgs(benchmark));
             command.addAll(PluginLoader.jvmArguments(launch.plugins()));
             command.addAll(networkOptions);
-            command.addAll(List.of("-cp", launch.classPath(), RemoteServerCheck.class.getName()));
+            command.addAll(List.of("-cp", launch.classPath(), ServerCheckMain.class.getName()));
             command.addAll(specs);
             run(command);
         }
@@ -101,24 +99,4 @@ public final class RemoteServerCheck {
         }
     }
 
-    /** Checks the server of each spec. If one fails, prints the reason last and exits with 1. */
-    public static void main(final String[] specs) {
-        final LinkClient link = LinkClient.current().orElseThrow();
-        for (final String spec : specs) {
-            final List<Throwable> errors = new CopyOnWriteArrayList<>();
-            try (ServerProcess server = ServerProcess.startRemote(link, spec, ServerSettings.unpinned());
-                    Node node = Transports.installed().resolve(spec).open(NodeContext.named("check", errors::add))) {
-                Connections.awaitOpen(
-                        node,
-                        node.connect(server.address(), (source, buffer, offset, length) -> Delivery.CONSUMED),
-                        CONNECT_TIMEOUT);
-            } catch (final TransportException e) {
-                System.err.println(spec + " does not work between the hosts: " + e.getMessage()
-                        + (errors.isEmpty() ? "" : "; " + TransportException.messageOf(errors.get(0)))
-                        + "; a file or a program that an option names must be the same on each host");
-                System.exit(1);
-            }
-        }
-        System.exit(0);
-    }
 }

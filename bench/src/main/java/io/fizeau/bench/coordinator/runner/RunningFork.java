@@ -93,7 +93,7 @@ final class RunningFork implements ForkProcess {
         try (log) {
             result = new Runner(options, outputFormat(logResults)).runSingle();
         } catch (final RunnerException | RuntimeException | Error e) {
-            final String reason = reason(e);
+            final String reason = FailureReason.of(e);
             failure = reason.startsWith(JVM_EXIT_MESSAGE) && log.hasForkExited() ? log.exitReason() : reason;
         } finally {
             launched.complete(true);
@@ -159,36 +159,4 @@ final class RunningFork implements ForkProcess {
         awaitExit(Duration.ofSeconds(10));
     }
 
-    /**
-     * Returns the message of the root cause. JMH wraps a benchmark's exception several times, partly as suppressed
-     * exceptions.
-     */
-    static String reason(final Throwable thrown) {
-        final Set<Throwable> visited = Collections.newSetFromMap(new IdentityHashMap<>());
-        final Deque<Throwable> queue = new ArrayDeque<>(List.of(thrown));
-        Throwable rootCause = thrown;
-        while (!queue.isEmpty()) {
-            final Throwable next = queue.poll();
-            if (visited.add(next)) {
-                if (next instanceof TransportException) {
-                    return oneLine(String.valueOf(next.getMessage()));
-                }
-                rootCause = next;
-                if (next.getCause() != null) {
-                    queue.add(next.getCause());
-                }
-                queue.addAll(List.of(next.getSuppressed()));
-            }
-        }
-        // The message of such an error is only the name of the missing member or the exhausted memory.
-        final String message = rootCause.getMessage();
-        return oneLine(
-                message == null || rootCause instanceof LinkageError || rootCause instanceof VirtualMachineError
-                        ? rootCause.toString()
-                        : message);
-    }
-
-    private static String oneLine(final String text) {
-        return text.lines().findFirst().orElse("").strip();
-    }
 }

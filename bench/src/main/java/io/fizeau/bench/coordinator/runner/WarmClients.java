@@ -207,7 +207,7 @@ public final class WarmClients implements AutoCloseable {
 
         /** Only a trial that fails because of its requests is known to have ended its server. */
         private void fail(final Exception error) {
-            outcome = request.outcomes().create(null, RunningFork.reason(error), startedAt);
+            outcome = request.outcomes().create(null, FailureReason.of(error), startedAt);
             final boolean hasFailedRequests = outcome.findings().stream().anyMatch(ForkFinding::reportsFailedRequests);
             if (hasFailedRequests) {
                 lastFailureBySpec.put(spec, outcome);

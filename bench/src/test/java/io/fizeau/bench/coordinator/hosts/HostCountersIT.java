@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.hosts;
 
+import io.fizeau.results.metric.RecordedStalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -54,7 +55,7 @@ class HostCountersIT {
             assertThat(ForkMetrics.secondary(tcp, Counter.WIRE_BYTES.metric().id()))
                     .isBetween(2000.0, 2500.0);
             assertThat(tcp.note(Notes.TCP_CONGESTION_SERVER)).isEqualTo(tcp.note(Notes.TCP_CONGESTION));
-            assertThat(Double.isNaN(StallMetrics.fraction(tcp)))
+            assertThat(Double.isNaN(RecordedStalls.fraction(tcp)))
                     .as("stalls are unknown only if a side does not spin")
                     .isEqualTo(!tcp.note(Notes.WAITS.client()).equals("spin")
                             || !tcp.note(Notes.WAITS.server()).equals("spin"));

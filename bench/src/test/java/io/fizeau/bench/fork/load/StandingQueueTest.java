@@ -1,5 +1,6 @@
 package io.fizeau.bench.fork.load;
 
+import io.fizeau.results.suite.Metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -94,7 +95,7 @@ class StandingQueueTest {
     })
     void shouldDetectAnOverloadOrAServerThatStopped(int intervalMs, double utilization, int startMs, int pauseMs) {
         assertThat(fractionOfServer(MESSAGES, intervalMs, utilization, startMs, pauseMs))
-                .isGreaterThan(Saturation.MAX_STANDING_QUEUE);
+                .isGreaterThan(Metrics.MAX_STANDING_QUEUE);
     }
 
     @ParameterizedTest
@@ -110,7 +111,7 @@ class StandingQueueTest {
                 queue.record(intendedMs * MS, (long) ((freeMs + 50) * MS));
             }
 
-            assertThat(queue.fraction(4_000, 3_999 * MS, queue.pauseNs()) > Saturation.MAX_STANDING_QUEUE)
+            assertThat(queue.fraction(4_000, 3_999 * MS, queue.pauseNs()) > Metrics.MAX_STANDING_QUEUE)
                     .as("offset %d ms", offsetMs)
                     .isEqualTo(isOverloaded);
         }

@@ -1,5 +1,6 @@
 package io.fizeau.studies.balancing;
 
+import io.fizeau.results.suite.Metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -90,7 +91,7 @@ class BalancingQueueingModelTest {
         final Simulation simulation = new Simulation(policy, 10, 1, 0);
         simulation.firstSlowdown = slowdown;
 
-        assertThat(simulation.run(load, 50_000).standingQueueFraction() > Saturation.MAX_STANDING_QUEUE)
+        assertThat(simulation.run(load, 50_000).standingQueueFraction() > Metrics.MAX_STANDING_QUEUE)
                 .isEqualTo(isSaturated);
     }
 

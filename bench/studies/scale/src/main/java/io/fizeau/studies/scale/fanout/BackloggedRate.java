@@ -1,5 +1,6 @@
 package io.fizeau.studies.scale.fanout;
 
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.metric.Saturation;
 
 /**
@@ -21,7 +22,7 @@ final class BackloggedRate {
 
     BackloggedRate(final long maxPhaseNs) {
         this.sampleIntervalNs = 2 * maxPhaseNs / MAX_SAMPLES;
-        this.toleranceNs = (long) (Saturation.MAX_STANDING_QUEUE * maxPhaseNs / 2);
+        this.toleranceNs = (long) (Metrics.MAX_STANDING_QUEUE * maxPhaseNs / 2);
     }
 
     void reset() {

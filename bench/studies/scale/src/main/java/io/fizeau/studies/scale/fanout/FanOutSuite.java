@@ -1,6 +1,6 @@
 package io.fizeau.studies.scale.fanout;
 
-import io.fizeau.bench.engine.HostMemory;
+import io.fizeau.core.host.HostMemory;
 import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;

@@ -167,7 +167,7 @@ public final class FanOutTrial extends Trial {
     }
 
     static boolean hasBacklog(final double standingQueueFraction) {
-        return standingQueueFraction > Saturation.MAX_STANDING_QUEUE;
+        return standingQueueFraction > Metrics.MAX_STANDING_QUEUE;
     }
 
     /** Sets whether the following iterations are measured. A warm-up iteration reports no findings. */
