@@ -417,8 +417,8 @@ class ArchitectureTest {
 
     /**
      * Settings are passed as records. The exceptions are {@code host}, which only describes the machine; the poll log,
-     * which does not affect behaviour; and the link and plug-in locations, which reach
-     * every process of a run as system properties.
+     * which does not affect behaviour; the link and plug-in locations, which reach
+     * every process of a run as system properties; and the TLS groups, which JDK 17 takes only from one.
      */
     @Test
     void shouldReadSystemPropertiesOnlyInBench() {
@@ -431,6 +431,8 @@ class ArchitectureTest {
                         "io.fizeau.core.poll",
                         "io.fizeau.core.registry",
                         "io.fizeau.transports.link")
+                .and()
+                .doNotHaveSimpleName("NamedGroupParameters")
                 .should()
                 .callMethodWhere(READS_A_SYSTEM_PROPERTY)
                 .check(CLASSES);

@@ -3,7 +3,7 @@ package io.fizeau.bench.server;
 import io.fizeau.bench.common.counters.NamespaceCounters;
 import io.fizeau.bench.common.host.ChildProcessCpu;
 import io.fizeau.bench.common.host.HeapWarmUp;
-import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.host.ProcessMemory;
 import io.fizeau.bench.common.profile.ProcessProfiler;

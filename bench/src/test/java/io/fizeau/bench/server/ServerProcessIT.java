@@ -3,7 +3,7 @@ package io.fizeau.bench.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;

@@ -56,6 +56,13 @@ class EarlierReleasesTest {
     }
 
     @Test
+    void shouldShowTheTuningOfTheFifthFormat() {
+        assertThat(execute(0, "show", STORED.resolve("manifest-5.zip").toString()))
+                .contains("keep aeron-udp (with termLength=16777216)", "sleep is 18x slower (18-19)")
+                .containsPattern("aeron-udp +9.09 us +23.4 us +20.3 us +system calls +baseline");
+    }
+
+    @Test
     void shouldKeepTheChartOfATimeline() {
         execute(
                 0,

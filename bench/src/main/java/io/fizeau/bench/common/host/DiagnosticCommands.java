@@ -6,7 +6,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /** In-process access to HotSpot's {@code jcmd} diagnostic commands, which other JVMs may lack. Thread-safe. */
-final class DiagnosticCommands {
+public final class DiagnosticCommands {
     private static final String BEAN = "com.sun.management:type=DiagnosticCommand";
 
     private DiagnosticCommands() {}
@@ -17,7 +17,7 @@ final class DiagnosticCommands {
      * @param operation the MBean operation name, such as {@code vmFlags}.
      * @return the output, or a {@link HostFiles#UNAVAILABLE} value.
      */
-    static String run(final String operation, final String... arguments) {
+    public static String run(final String operation, final String... arguments) {
         try {
             final Object text = ManagementFactory.getPlatformMBeanServer()
                     .invoke(new ObjectName(BEAN), operation, new Object[] {arguments}, new String[] {

@@ -1,6 +1,5 @@
 package io.fizeau.bench.common.settings;
 
-import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.transports.link.EnvironmentOptions;
 import io.fizeau.transports.link.JvmCommand;
 import java.nio.file.Path;

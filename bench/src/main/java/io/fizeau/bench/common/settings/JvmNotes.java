@@ -1,7 +1,6 @@
 package io.fizeau.bench.common.settings;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import io.fizeau.bench.common.host.JvmManifest;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.run.ForkSide;

@@ -19,7 +19,10 @@ public final class ReplayTrace implements MessageSizes {
     /** The prefix of the parameter value {@code trace:HASH:ROWS}, which an excerpt continues with {@code :FILE_ROWS}. */
     static final String PARAM_PREFIX = "trace:";
 
-    /** The length of a big-endian record: the offset from the first row in ns, the request size, the response size. */
+    /**
+     * The length of a big-endian record: the offset from the first row in ns, the request size, the response size. An excerpt that
+     * was cut at a time ends with that offset alone.
+     */
     static final int RECORD_BYTES = 16;
 
     /** Keeps the records within one mapping of 2 GiB. */
@@ -42,6 +45,9 @@ public final class ReplayTrace implements MessageSizes {
         this.rowCount = records.capacity() / RECORD_BYTES;
         for (int row = 0; row < rowCount; row++) {
             statistics.add(records.getLong(position(row)), requestBytes(row), responseBytes(row));
+        }
+        if (records.capacity() > rowCount * RECORD_BYTES) {
+            statistics.endAt(records.getLong(rowCount * RECORD_BYTES));
         }
         this.bounds = statistics.bounds();
     }

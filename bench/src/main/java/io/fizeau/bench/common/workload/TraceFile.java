@@ -38,8 +38,8 @@ public record TraceFile(
     }
 
     /**
-     * Reads the start of the file again, up to the first of two limits. Rows with equal times stay together, and the excerpt has at
-     * least two times, so that it has a rate.
+     * Reads the start of the file again, up to the first of two limits. Rows with equal times stay together. An excerpt that ends at
+     * the time includes the silence before it; any other has at least two times, so that it has a rate.
      *
      * @param limitNs the recorded time from the first row.
      */
@@ -61,7 +61,8 @@ public record TraceFile(
 
     /** Reads the rows again and writes them for {@link ReplayTrace}. Returns false if they have changed. */
     public boolean convertTo(final OutputStream records) {
-        return TraceParser.parse(path, spreadNs, Long.MAX_VALUE, statistics.rowCount(), records)
+        final long limitNs = statistics.endNs() > 0 ? statistics.endNs() : Long.MAX_VALUE;
+        return TraceParser.parse(path, spreadNs, limitNs, statistics.rowCount(), records)
                 .id
                 .equals(id);
     }

@@ -135,7 +135,7 @@ public final class TraceParser {
                     + " characters: check its quotes, and that the file is CSV");
         }
         writePendingRows(spreadNs);
-        if (latestOffsetNs == 0) {
+        if (latestOffsetNs == 0 && !hasReachedLimit) {
             throw TransportException.badRequest(path + ": a trace needs at least two rows with different times");
         }
         return new TraceFile(
@@ -213,8 +213,12 @@ public final class TraceParser {
         if (offsetNs < latestOffsetNs) {
             throw error("the time is earlier than that of the previous row; sort the rows with 'sort -g'");
         }
-        if (latestOffsetNs > 0 && offsetNs > latestOffsetNs && (offsetNs >= limitNs || rowCount >= maxRows)) {
-            writePendingRows(Math.min(spreadNs, offsetNs - latestOffsetNs));
+        if (offsetNs > latestOffsetNs && (offsetNs >= limitNs || (latestOffsetNs > 0 && rowCount >= maxRows))) {
+            final long intervalNs = Math.min(spreadNs, offsetNs - latestOffsetNs);
+            writePendingRows(intervalNs);
+            if (offsetNs >= limitNs) {
+                writeEnd(Math.max(limitNs, latestOffsetNs + Math.max(1, intervalNs)));
+            }
             hasReachedLimit = true;
             return;
         }
@@ -251,6 +255,13 @@ public final class TraceParser {
             records.write(recordBuffer.array());
         }
         pendingSizes.clear();
+    }
+
+    private void writeEnd(final long offsetNs) throws IOException {
+        statistics.endAt(offsetNs);
+        final byte[] end = ByteBuffer.allocate(Long.BYTES).putLong(offsetNs).array();
+        digest.update(end);
+        records.write(end);
     }
 
     private long parseTimeNs(final String field) {

@@ -16,7 +16,7 @@ public final class TraceStatistics {
     /** The fraction of the gaps that must fit a resolution. */
     private static final double MIN_FITTING_FRACTION = 0.8;
 
-    // All fields are written by add.
+    // All fields are written by add and endAt.
     private final Set<SizeClass> classes = EnumSet.noneOf(SizeClass.class);
     private long rowCount;
     private long distinctTimeCount;
@@ -25,6 +25,7 @@ public final class TraceStatistics {
     private final long[] multipleCounts = new long[DECIMAL_RESOLUTIONS_NS.length];
 
     private long lastOffsetNs;
+    private long endNs;
     private long maxGapNs;
     private int maxRequestBytes;
     private int maxResponseBytes;
@@ -49,6 +50,17 @@ public final class TraceStatistics {
         classes.add(SizeClass.of(requestBytes, responseBytes));
     }
 
+    /** Ends the trace at a time after its last row. The silence until then is part of it. */
+    void endAt(final long offsetNs) {
+        endNs = offsetNs;
+        maxGapNs = Math.max(maxGapNs, offsetNs - lastOffsetNs);
+    }
+
+    /** Returns the time at which the trace was cut, or 0 if it ends with its last row. */
+    public long endNs() {
+        return endNs;
+    }
+
     /** Returns the number of messages. */
     public long rowCount() {
         return rowCount;
@@ -59,12 +71,12 @@ public final class TraceStatistics {
         return maxGapNs;
     }
 
-    /** Returns the duration of one pass: the span, plus the mean gap between distinct times. Needs two such times. */
+    /** Returns the duration of one pass: up to the cut, or else the span plus the mean gap between two or more distinct times. */
     public double durationNs() {
-        return (double) lastOffsetNs * distinctTimeCount / (distinctTimeCount - 1);
+        return endNs > 0 ? (double) endNs : (double) lastOffsetNs * distinctTimeCount / (distinctTimeCount - 1);
     }
 
-    /** Returns the mean rate at the recorded speed, in messages per second. Needs two rows with different times. */
+    /** Returns the mean rate at the recorded speed, in messages per second. */
     public double ratePerSecond() {
         return rowCount * NS_PER_SECOND / durationNs();
     }

@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.jmh.LatencyProfiler;

@@ -76,9 +76,10 @@ final class WorkloadText {
                 .min()
                 .orElseThrow();
         final TraceStatistics file = trace.fileStatistics();
-        // At the same speed, the whole file has another mean rate than its excerpt. The time suffices for --rates too.
-        final double rateAtSameSpeed =
-                minRate * file.ratePerSecond() / trace.statistics().ratePerSecond();
-        return (long) Math.ceil((float) (file.rowCount() / Math.min(minRate, rateAtSameSpeed)));
+        // A speed cuts the trace at a time, and at that speed the whole file has another mean rate than its excerpt.
+        final double fileRate = trace.statistics().endNs() > 0
+                ? minRate * file.ratePerSecond() / trace.statistics().ratePerSecond()
+                : minRate;
+        return (long) Math.ceil((float) (file.rowCount() / fileRate));
     }
 }

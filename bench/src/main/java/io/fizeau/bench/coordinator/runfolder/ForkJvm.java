@@ -1,6 +1,6 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.common.settings.SecretOptions;

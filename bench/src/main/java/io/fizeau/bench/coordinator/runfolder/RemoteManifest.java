@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.fizeau.bench.common.host.HostManifest;
-import io.fizeau.bench.common.host.JvmManifest;
+import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;

@@ -153,4 +153,19 @@ class TraceParserTest {
         assertThat(trace.offsetNs(3, 150)).isCloseTo(20 * MS, within(2L));
         assertThat(trace.replayedFraction(30)).isEqualTo(0.75);
     }
+
+    @ParameterizedTest
+    @CsvSource({"'0,0.00002,0.00004,60', 3", "'0,100,100.01', 1"})
+    void shouldKeepTheSilenceAtTheEndOfAnExcerpt(String times, int rows) throws IOException {
+        TraceFile excerpt = parse(times.replace(",", ",64,64\n") + ",64,64\n").excerpt(30_000 * MS, Long.MAX_VALUE);
+        try (OutputStream records = Files.newOutputStream(directory.resolve("records"))) {
+            assertThat(excerpt.convertTo(records)).isTrue();
+        }
+        ReplayTrace trace = ReplayTrace.map(directory.resolve("records"), excerpt.workloadParam());
+
+        assertThat(excerpt.statistics().ratePerSecond()).isEqualTo(rows / 30.0);
+        assertThat(trace.countWithin(29_999 * MS, rows / 30.0)).isEqualTo(rows);
+        assertThat(trace.offsetNs(rows - 1, rows / 30.0)).isCloseTo((rows - 1) * 20_000L, within(2L));
+        assertThat(trace.offsetNs(rows, rows / 30.0)).isCloseTo(30_000 * MS, within(2L));
+    }
 }

@@ -104,8 +104,8 @@ class WorkloadOptionsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--speed 1 | (first 1000 of 2000 rows) 100/s | 1 x 10 s measurement",
-                "--speed 2,10 | (first 1000 of 2000 rows) 1000/s | 1 x 5 s measurement",
+                "--speed 1 | (first 1000 of 2000 rows) 33.3333/s | 1 x 30 s measurement",
+                "--speed 2,10 | (first 1000 of 2000 rows) 166.667/s | 1 x 30 s measurement",
                 "--speed 1 -- -r 2s | (first 200 of 2000 rows) 100/s | 1 x 2 s measurement",
                 "--rounds 4 --duration 12s | (first 300 of 2000 rows) 100/s | 1 x 3 s measurement",
                 "--rates 20 | (first 600 of 2000 rows) 20/s | 1 x 30 s measurement",

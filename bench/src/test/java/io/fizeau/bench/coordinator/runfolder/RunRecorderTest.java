@@ -51,9 +51,8 @@ class RunRecorderTest {
     @TempDir
     Path runs;
 
-    @Test
-    void shouldReadBackTheRecordsOfTheManifest() {
-        List<ManifestTransport> transports = List.of(
+    private static List<ManifestTransport> transports() {
+        return List.of(
                 new ManifestTransport(
                         "t+l",
                         "t",
@@ -80,6 +79,11 @@ class RunRecorderTest {
                         List.of(),
                         "",
                         ""));
+    }
+
+    @Test
+    void shouldReadBackTheRecordsOfTheManifest() {
+        List<ManifestTransport> transports = transports();
         RoundCounts rounds = new RoundCounts(6, 4, Long.MAX_VALUE - 1);
         List<SkippedTransport> skipped =
                 List.of(new SkippedTransport("u", "a"), new SkippedTransport("B.c", "b", true));

@@ -45,7 +45,7 @@ record TlsHello(List<Integer> supportedGroups, List<Integer> keyShares) {
         while (received.nextClearBit(0) < 4 + (hello.getInt(0) & 0xffffff)) {
             final DatagramPacket packet = new DatagramPacket(new byte[64 << 10], 64 << 10);
             socket.receive(packet);
-            final ByteBuffer frames = decryptInitial(ByteBuffer.wrap(packet.getData(), 0, packet.getLength()));
+            final ByteBuffer frames = decryptInitial(packet.getData(), packet.getLength());
             while (frames.hasRemaining()) {
                 if (frames.get() == CRYPTO_FRAME) { // the others are PADDING and PING, of one byte
                     final int offset = varInt(frames);
@@ -81,8 +81,8 @@ record TlsHello(List<Integer> supportedGroups, List<Integer> keyShares) {
         return new TlsHello(groups, shares);
     }
 
-    private static ByteBuffer decryptInitial(final ByteBuffer packet) throws GeneralSecurityException {
-        final byte[] bytes = packet.array();
+    private static ByteBuffer decryptInitial(final byte[] bytes, final int count) throws GeneralSecurityException {
+        final ByteBuffer packet = ByteBuffer.wrap(bytes, 0, count);
         take(packet, 5); // flags, version
         final byte[] secret = expand(hmac(QUIC_SALT, take(packet, packet.get())), "client in", 32);
         take(packet, packet.get()); // source connection ID

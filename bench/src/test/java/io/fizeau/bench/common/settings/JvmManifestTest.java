@@ -1,4 +1,4 @@
-package io.fizeau.bench.common.host;
+package io.fizeau.bench.common.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

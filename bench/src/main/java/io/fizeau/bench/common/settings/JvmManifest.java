@@ -1,6 +1,6 @@
-package io.fizeau.bench.common.host;
+package io.fizeau.bench.common.settings;
 
-import io.fizeau.bench.common.settings.SecretOptions;
+import io.fizeau.bench.common.host.DiagnosticCommands;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.transports.link.EnvironmentOptions;
 import java.lang.management.ManagementFactory;
