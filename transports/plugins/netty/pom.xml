@@ -146,7 +146,7 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <version>33.8.0-android</version>
+      <version>33.7.2-android</version>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -3,10 +3,10 @@ package io.fizeau.bench.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.common.host.JvmPauses;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.fork.fixture.BenchmarkFixture;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.ClosedLoop;

@@ -1,11 +1,11 @@
 package io.fizeau.results.migration;
 
-import java.util.stream.IntStream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** From {@code fizeau.manifest/5}, in which the baseline of a tuning is the spec without the tuned options. */
 final class Manifest5 implements RunStep {
@@ -40,6 +40,7 @@ final class Manifest5 implements RunStep {
         final String[] otherParts = other.split("[+]", -1);
         return parts.length == otherParts.length
                 && IntStream.range(0, parts.length)
-                        .allMatch(i -> (parts[i].replace('?', '&') + '&').startsWith(otherParts[i].replace('?', '&') + '&'));
+                        .allMatch(i ->
+                                (parts[i].replace('?', '&') + '&').startsWith(otherParts[i].replace('?', '&') + '&'));
     }
 }

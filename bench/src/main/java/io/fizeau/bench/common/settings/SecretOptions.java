@@ -27,9 +27,10 @@ public final class SecretOptions {
     private static final Pattern HARNESS_KEY = Pattern.compile("-D(?:fizeau\\.|jmh\\.|compilerBlackholesEnabled=)");
 
     /** Applies to a name in lower case whose words are separated by spaces. A key store or a key size is no secret. */
-    private static final Pattern SECRET_NAME = Pattern.compile("passw(?:or)?d|pass ?phrase|secret|credential"
-            + "|(?:api|access|private|licen[cs]e|auth|signing) ?(?:key|token)\\b"
-            + "|(?:token|\\b(?:pass|pwd|pw|auth|authorization|cookie|sig|signature))(?: value)?(?: ?\\d+)?$");
+    private static final Pattern SECRET_NAME = Pattern.compile(
+            "passw(?:or)?d|pass ?phrase|secret|credential"
+                    + "|(?:api|access|private|licen[cs]e|auth|signing) ?(?:key|token)\\b"
+                    + "|(?:token|\\b(?:(?:store|key)?pass|pwd|pw|auth|authorization|cookie|sig|signature))(?: value)?(?: ?\\d+)?$");
 
     /** Such a name can also be that of a key in a map or a database. */
     private static final Pattern KEY_NAME = Pattern.compile("\\bkey(?: value)?(?: ?\\d+)?$");
@@ -42,10 +43,12 @@ public final class SecretOptions {
     private static final Pattern WORD_BOUNDARY =
             Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
 
-    /** A setting within a value, as in the options of an agent, a JDBC URL or a header. */
-    private static final Pattern INNER_SETTING = Pattern.compile("(?<![\\w.-])([\\w.-]++)(?:=|: )(?=([^\\s,;&]+))");
+    /** A setting within a value, as in the options of an agent, a JDBC URL, a header or JSON. */
+    private static final Pattern INNER_SETTING =
+            Pattern.compile("(?<![\\w.-])([\\w.-]++)(?:=|\\\\?\"\\s*:\\s*\\\\?\"?|: )(?=([^\\s,;&][^\\s,;&\"]*))");
 
-    private static final Pattern URL_CREDENTIALS = Pattern.compile("://([^/?#@\\s]+)@");
+    /** Oracle's JDBC URLs have {@code user/password@} without slashes before it. */
+    private static final Pattern URL_CREDENTIALS = Pattern.compile("(?:://|jdbc:oracle:\\w+:[^/@\\s]+/)([^/?#@\\s]+)@");
 
     /** How the JVM and its launcher echo a variable. */
     private static final Pattern ECHO =

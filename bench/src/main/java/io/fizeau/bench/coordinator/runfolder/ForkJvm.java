@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.common.settings.JvmOptions;
 import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.core.error.TransportException;

@@ -335,7 +335,9 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
                 () -> new IOException("it has no Maven or Gradle project: give the command with --build-command"));
         Files.writeString(log(), "$ " + text + '\n', StandardOpenOption.APPEND);
         Files.writeString(directory.resolve(COMMAND), text);
-        final ProcessBuilder build = new ProcessBuilder("sh", "-c", text.equals(FIZEAU_BUILD) ? text : RUN_PROCESSORS + text).directory(clone.toFile());
+        final ProcessBuilder build = new ProcessBuilder(
+                        "sh", "-c", text.equals(FIZEAU_BUILD) ? text : RUN_PROCESSORS + text)
+                .directory(clone.toFile());
         build.environment().put("FIZEAU_JAVA_HOME", System.getProperty("java.home"));
         // The user's next build would otherwise use the revision's snapshots.
         build.environment().merge("MAVEN_OPTS", "-Dmaven.install.skip=true", (old, added) -> old + ' ' + added);

@@ -107,8 +107,8 @@ final class DeliveryVerifier {
     }
 
     private TransportException saturationFailure(final long waitedNs) {
-        final String description = "saturated: " + connections.missingCount() + " messages were still waiting after "
-                + TimeUnit.NANOSECONDS.toSeconds(waitedNs) + " s";
+        final String description =
+                "saturated: the responses were still arriving after " + TimeUnit.NANOSECONDS.toSeconds(waitedNs) + " s";
         context.peerMonitor().onSaturated(description);
         return connections.firstControlChannel().failure(description);
     }

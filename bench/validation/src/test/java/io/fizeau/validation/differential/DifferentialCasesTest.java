@@ -1,7 +1,6 @@
 package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.results.stats.RatioEstimate;
 import java.util.Map;
