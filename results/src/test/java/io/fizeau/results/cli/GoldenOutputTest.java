@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Compares a few outputs for stored runs with {@code src/test/resources/golden}. The files are small, so that a
- * reviewer can read every change. {@code ./mvnw -pl results -Dtest=GoldenOutputTest -Dgolden.update=true test} rewrites them.
+ * reviewer can read every change. {@code -Dgolden.update=true} rewrites them.
  */
 class GoldenOutputTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden");

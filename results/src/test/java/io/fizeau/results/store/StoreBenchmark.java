@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * run, and a regression query. Each of these runs in its own process and reports its peak memory.
  *
  * <pre>{@code
- * ./mvnw -q -Dfast package -pl results
+ * ./mvnw -q -Dfast install -pl results -am
  * ./mvnw -q -pl results test-compile exec:exec -Dexec.executable=java -Dexec.classpathScope=test \
  *     -Dexec.args="-cp %classpath io.fizeau.results.store.StoreBenchmark 10000 2 5 100"
  * }</pre>

@@ -179,7 +179,7 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
     public ExternalBuild build(final Terminal terminal) {
         if (!isBuilt() && !Files.exists(Path.of(System.getProperty("java.home"), "bin/javac"))) {
             throw ExternalBuild.unusableBuildError(
-                    name, "must be built, and the running Java has no compiler: set FIZEAU_JAVA to a JDK's java");
+                    name, "must be built, and the running Java has no compiler: set JAVA_HOME to a JDK 25");
         }
         return ExternalBuild.of(name, buildClassPath(terminal).get(0), commit, "false");
     }

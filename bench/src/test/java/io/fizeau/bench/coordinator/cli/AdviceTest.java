@@ -30,6 +30,7 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
  */
 class AdviceTest {
     private static final String BENCH = "src/main/java/io/fizeau/bench/";
+    private static final String FORK = "fork/" + BENCH;
     private static final String RESULTS = "../results/src/main/java/io/fizeau/results/";
     private static final Pattern LITERAL = Pattern.compile("\"((?:[^\"\\\\\n]|\\\\.)*+)\"");
     private static final Pattern OTHER_COMMAND = Pattern.compile("fizeau (\\w+)([^']*)");
@@ -59,10 +60,10 @@ class AdviceTest {
                 BENCH + "coordinator/runner | RUN SWEEP | ''",
                 BENCH + "coordinator/source/JmhLock.java | RUN SWEEP JAR | ''",
                 BENCH + "coordinator/runfolder | RUN SWEEP JAR | ''",
-                BENCH + "common | RUN SWEEP PLAIN | ''",
-                BENCH + "suite | RUN | ''",
+                FORK + "common | RUN SWEEP PLAIN | ''",
+                FORK + "suite | RUN | ''",
                 // That of Docker.
-                BENCH + "fork | RUN SWEEP | --shm-size",
+                FORK + "fork | RUN SWEEP | --shm-size",
                 // Those of prlimit.
                 "studies/consensus/src/main | RUN SWEEP | --pid --fsize",
                 "studies/scale/src/main | RUN SWEEP | ''",
