@@ -1,7 +1,7 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.core.host.HostMemory;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.HostMemory;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Notes;
 import java.time.Duration;

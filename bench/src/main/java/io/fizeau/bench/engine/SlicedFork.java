@@ -1,11 +1,11 @@
 package io.fizeau.bench.engine;
 
-import io.fizeau.core.host.HostMemory;
 import io.fizeau.bench.agent.SliceChannel;
 import io.fizeau.bench.agent.SliceReady;
 import io.fizeau.bench.agent.SliceSum;
 import io.fizeau.bench.agent.SliceTurn;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.HostMemory;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Slices;
 import java.io.IOException;

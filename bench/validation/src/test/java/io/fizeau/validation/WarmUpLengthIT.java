@@ -1,6 +1,5 @@
 package io.fizeau.validation;
 
-import io.fizeau.results.metric.WarmUpRules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,6 +7,7 @@ import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.metric.WarmUpRules;
 import io.fizeau.results.run.ForkResult;
 import java.util.Arrays;
 import java.util.List;

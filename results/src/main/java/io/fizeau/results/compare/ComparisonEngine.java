@@ -1,18 +1,16 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.metric.WarmUpRules;
-import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.StallRule;
 import io.fizeau.results.metric.Uncertainty;
-import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.metric.WarmUpRules;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ForkSide;
 import io.fizeau.results.run.Notes;

@@ -1,7 +1,6 @@
 package io.fizeau.results.compare;
 
 import io.fizeau.results.run.HostFields;
-import io.fizeau.results.metric.ClockResolution;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestTransport;

@@ -1,9 +1,8 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.document.Phrases;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.NumberParser;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.JarRows;

@@ -1,8 +1,7 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.metric.WarmUpRules;
 import io.fizeau.results.metric.RateTrend;
-import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.metric.WarmUpRules;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.stats.RatioEstimate;
 import java.util.HashMap;

@@ -1,8 +1,7 @@
 package io.fizeau.results.diagnosis;
 
-import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metrics;

@@ -1,6 +1,5 @@
 package io.fizeau.results.diagnosis;
 
-import io.fizeau.results.suite.Metrics;
 import static io.fizeau.results.diagnosis.Counter.BLOCKING_QUEUE;
 import static io.fizeau.results.diagnosis.Counter.CLIENT_BUSY;
 import static io.fizeau.results.diagnosis.Counter.KERNEL_TIME;
@@ -17,7 +16,7 @@ import static io.fizeau.results.diagnosis.Counter.WIRE_BYTES;
 
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.LinkLoad;
-import io.fizeau.results.metric.Saturation;
+import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

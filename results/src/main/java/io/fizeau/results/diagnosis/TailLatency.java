@@ -1,9 +1,8 @@
 package io.fizeau.results.diagnosis;
 
-import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Row;

@@ -1,12 +1,11 @@
 package io.fizeau.results.diagnosis;
 
-import io.fizeau.results.metric.RecordedStalls;
 import static io.fizeau.results.diagnosis.CommonRules.DOMINANT_LATENCY_FRACTION;
 import static io.fizeau.results.diagnosis.Counter.MEDIAN_LATENCY;
 import static io.fizeau.results.diagnosis.Counter.MESSAGE_INTERVAL;
 
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.run.DisturbanceKind;
 import io.fizeau.results.run.Samples;
 import java.util.Comparator;

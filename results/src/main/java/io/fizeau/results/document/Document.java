@@ -1,8 +1,6 @@
 package io.fizeau.results.document;
 
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A human-readable document: a title, a header, tables, footnotes and a footer, in that order.
@@ -22,5 +20,4 @@ public record Document(
 
     /** The default text width, in columns. */
     public static final int NARROW_WIDTH = 100;
-
 }

@@ -60,7 +60,10 @@ public final class WarmUpRules {
         if (link.isFull() || (link.isPresent() && speedUp <= MAX_DRIFT)) {
             return false;
         }
-        return isUnsettled(ForkMetrics.secondary(fork, WarmUpMetrics.TIMED_OUT), ForkMetrics.secondary(fork, WarmUpMetrics.JIT), speedUp);
+        return isUnsettled(
+                ForkMetrics.secondary(fork, WarmUpMetrics.TIMED_OUT),
+                ForkMetrics.secondary(fork, WarmUpMetrics.JIT),
+                speedUp);
     }
 
     /**

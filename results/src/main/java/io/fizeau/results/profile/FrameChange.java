@@ -1,7 +1,6 @@
 package io.fizeau.results.profile;
 
 import io.fizeau.results.run.ProfileLabels;
-import io.fizeau.results.run.StoredProfile;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,8 +1,7 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Phrases;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Phrases;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.fizeau.results.report;
 
 import io.fizeau.results.document.Phrases;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.SuiteChart;
 import java.util.List;

@@ -1,9 +1,8 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.MultiRunEvaluation;
-import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.table.AlignedTable.Cell;
 import io.fizeau.results.table.AlignedTable.Line;
 import io.fizeau.results.table.AlignedTable.Section;

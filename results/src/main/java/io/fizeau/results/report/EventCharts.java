@@ -1,10 +1,9 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
-import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.suite.EventTimeline;

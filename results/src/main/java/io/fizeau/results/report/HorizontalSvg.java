@@ -1,7 +1,6 @@
 package io.fizeau.results.report;
 
 import io.fizeau.results.document.Phrases;
-import io.fizeau.results.document.Document;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

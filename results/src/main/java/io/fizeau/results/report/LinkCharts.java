@@ -1,11 +1,10 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Csv;
-import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.MetricReaders;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.LinkParameter;
@@ -26,12 +25,12 @@ final class LinkCharts {
 
     /** Returns the random packet loss of a link in percent: 0 if it loses nothing, and NaN for other kinds of loss. */
     static double lossPercent(final RowKey key) {
-        return LinkParameter.of(key).lossPercent();
+        return key.link().lossPercent();
     }
 
     /** Returns the title of a scenario without one setting of its link. */
     static String titleWithout(final Scenario scenario, final String setting) {
-        final String link = LinkParameter.of(scenario.key()).without(setting);
+        final String link = scenario.key().link().without(setting);
         return Phrases.joinNonEmpty(
                 ", ", scenario.titleWithout(LinkParameter.NAME), link.isEmpty() ? "" : "link " + link);
     }
@@ -100,7 +99,7 @@ final class LinkCharts {
                             .withMetric(Metrics.MODEL_GOODPUT)));
         });
         series.addAll(models);
-        final double linkMbit = LinkParameter.of(members.get(0).key()).bitsPerSecond() / BITS_PER_MBIT;
+        final double linkMbit = members.get(0).key().link().bitsPerSecond() / BITS_PER_MBIT;
         if (linkMbit > 0) {
             series.add(new ChartSeries(
                     "link rate",

@@ -1,12 +1,11 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
-import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.SweepResult;

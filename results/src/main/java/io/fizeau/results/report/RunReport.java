@@ -1,9 +1,9 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.table.RunTable;
 import io.fizeau.results.table.SweepTable;

@@ -1,13 +1,12 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RowNames;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Csv;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.NumberParser;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.JmhScore;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;

@@ -1,11 +1,10 @@
 package io.fizeau.results.report;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Csv;
-import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.SuiteChart;
@@ -122,7 +121,7 @@ final class TrendCharts {
     private static double position(final Scenario scenario, final String parameter) {
         return switch (parameter) {
             case IMPAIR -> LinkCharts.lossPercent(scenario.key());
-            case LinkParameter.QUEUE -> LinkParameter.of(scenario.key()).queueBytes() / 1024;
+            case LinkParameter.QUEUE -> scenario.key().link().queueBytes() / 1024;
             case "messageBytes" -> scenario.key().messageBytes();
             default -> scenario.key().number(parameter);
         };

@@ -1,7 +1,6 @@
 package io.fizeau.results.run;
 
 import io.fizeau.results.document.Phrases;
-import io.fizeau.results.document.Document;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;

@@ -61,7 +61,7 @@ final class ManifestReader {
                 text(root, "preset"),
                 text(root, "topology"),
                 texts(root.path("commandLine")),
-                BuildFields.read(root.path("build")),
+                buildFields(root.path("build")),
                 textMap(root.path("host")),
                 textMap(root.path("jvm")),
                 rounds(root.path("rounds")),
@@ -124,7 +124,7 @@ final class ManifestReader {
                 text(node, "java"),
                 texts(node.path("jvmArgs")),
                 text(node, "codeHash"),
-                BuildFields.read(node.path("build")),
+                buildFields(node.path("build")),
                 textMap(node.path("jvm")),
                 textMap(node.path("server")),
                 node.path("transports")
@@ -267,5 +267,13 @@ final class ManifestReader {
                 .findFirst()
                 .orElse(ForkImpact.VIOLATION);
         return new ForkFinding(text(node, "kind"), impact, text(node, "label"), text(node, "text"));
+    }
+
+    private static Map<String, String> buildFields(final JsonNode build) {
+        final Map<String, String> fields = new LinkedHashMap<>(JsonFile.textMap(build));
+        fields.remove(BuildFields.DEPENDENCIES);
+        JsonFile.textMap(build.path(BuildFields.DEPENDENCIES))
+                .forEach((library, version) -> fields.put(BuildFields.DEPENDENCY_PREFIX + library, version));
+        return Collections.unmodifiableMap(fields);
     }
 }

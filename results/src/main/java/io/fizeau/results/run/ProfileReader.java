@@ -1,8 +1,7 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.document.Phrases;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Phrases;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

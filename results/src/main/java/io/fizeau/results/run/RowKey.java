@@ -95,4 +95,9 @@ public record RowKey(String benchmark, Map<String, String> params) {
                 (name, value) -> text.append(' ').append(name).append('=').append(value));
         return text.toString();
     }
+
+    /** Returns the row's link. Without an impairment, it has no delay, loss or rate limit. */
+    public LinkParameter link() {
+        return new LinkParameter(param(LinkParameter.NAME));
+    }
 }

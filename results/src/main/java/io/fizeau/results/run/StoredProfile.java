@@ -27,5 +27,4 @@ public record StoredProfile(
         Map<List<String>, Double> emptyPollNs) {
     /** The schema of a profiled fork's JSON file. */
     public static final String SCHEMA = "fizeau.profile/1";
-
 }

@@ -190,7 +190,7 @@ final class RunRecords {
         final RowKey key = row.key();
         final long rowIndex = evaluation.rowIndex(key);
         final TransportParameter transport = TransportParameter.parse(key.transport());
-        final LinkParameter link = LinkParameter.of(key);
+        final LinkParameter link = key.link();
         final String congestion = key.param("congestion");
         final Validity validity = evaluation.validity(member);
         final Optional<Diagnosis> diagnosis = evaluation.diagnosis(row);

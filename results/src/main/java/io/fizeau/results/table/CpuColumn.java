@@ -1,10 +1,10 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;

@@ -1,11 +1,10 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;

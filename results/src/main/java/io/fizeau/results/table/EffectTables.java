@@ -1,16 +1,15 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.compare.Verdict;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.grid.Contrast;
 import io.fizeau.results.grid.Effect;
@@ -103,8 +102,7 @@ public final class EffectTables {
             final Scenario scenario = evaluation.scenario(choice.baseline().key());
             final String prefix = choices.size() == 1
                     ? ""
-                    : Phrases.joinNonEmpty(
-                                    ", ", scenario.suite().title(), scenario.titleWithout(TuningStage.PARAMETER))
+                    : Phrases.joinNonEmpty(", ", scenario.suite().title(), scenario.titleWithout(TuningStage.PARAMETER))
                             + ": ";
             final boolean isTested =
                     choice.finalists().stream().anyMatch(each -> each.verdict().isTested());

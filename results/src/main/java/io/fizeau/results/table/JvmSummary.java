@@ -1,9 +1,8 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.JvmDescription;

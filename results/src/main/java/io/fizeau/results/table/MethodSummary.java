@@ -1,8 +1,7 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;

@@ -1,6 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.ComparisonDesign;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.ManifestDifference;
@@ -16,6 +15,7 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.table.AlignedTable.Cell;

@@ -1,19 +1,18 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.compare.Verdict;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.RowKey;

@@ -1,6 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
@@ -9,6 +8,7 @@ import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RowKey;

@@ -1,6 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.NamedRun;
@@ -9,7 +8,7 @@ import io.fizeau.results.compare.RunComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
-import io.fizeau.results.document.Document;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Uncertainty;

@@ -1,6 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
@@ -14,8 +13,8 @@ import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ResultsException;

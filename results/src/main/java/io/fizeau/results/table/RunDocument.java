@@ -1,6 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
@@ -14,6 +13,7 @@ import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MetricValue;

@@ -1,13 +1,11 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.metric.RecordedStalls;
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.diagnosis.HostStalls;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ForkSide;
 import io.fizeau.results.run.HostDescription;
@@ -164,8 +162,7 @@ final class RunHeader {
 
     private String startAndDuration() {
         try {
-            return Phrases.joinNonEmpty(
-                    ", ", TIMESTAMP_FORMAT.format(Instant.parse(manifest.startedAt())), duration());
+            return Phrases.joinNonEmpty(", ", TIMESTAMP_FORMAT.format(Instant.parse(manifest.startedAt())), duration());
         } catch (final DateTimeException ignored) {
             return manifest.startedAt();
         }

@@ -1,6 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.NamedRun;
 import io.fizeau.results.compare.Verdict;
@@ -10,6 +9,7 @@ import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.table.AlignedTable.Cell;
 import io.fizeau.results.table.AlignedTable.Line;

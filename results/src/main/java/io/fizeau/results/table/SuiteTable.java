@@ -1,16 +1,15 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Footnotes;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.MetricReaders;
 import io.fizeau.results.metric.MetricValue;
@@ -149,8 +148,7 @@ final class SuiteTable {
         // Over a lossy link, the messages that wait for a retransmission can all lie beyond p99.
         final boolean showsLosses = showsTail(suite)
                 && suite.primaryMetrics().contains(Metrics.P99)
-                && scenarios.stream()
-                        .anyMatch(scenario -> LinkParameter.of(scenario.key()).hasRandomLoss());
+                && scenarios.stream().anyMatch(scenario -> scenario.key().link().hasRandomLoss());
         final List<Metric> keyMetrics = Stream.of(
                         Stream.of(Metrics.P999).filter(any -> showsLosses),
                         scenarios.stream().flatMap(scenario -> scenario.primaryMetrics().stream()),
@@ -204,7 +202,7 @@ final class SuiteTable {
     static List<SuiteColumn> linkColumns(final List<Scenario> scenarios, final boolean isFull) {
         final boolean isShown = scenarios.get(0).suite().diagnosed()
                 && scenarios.stream().anyMatch(scenario -> {
-                    final LinkParameter link = LinkParameter.of(scenario.key());
+                    final LinkParameter link = scenario.key().link();
                     return isFull
                             ? link.hasRateLimit()
                             : link.hasDynamicBottleneck()

@@ -1,6 +1,5 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Grid;
@@ -8,6 +7,7 @@ import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Manifest;

@@ -1,11 +1,11 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.compare.RowNames;
 import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkParameter;

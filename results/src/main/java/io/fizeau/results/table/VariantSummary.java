@@ -1,8 +1,7 @@
 package io.fizeau.results.table;
 
-import io.fizeau.results.document.Phrases;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;

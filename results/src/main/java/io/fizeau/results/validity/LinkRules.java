@@ -1,13 +1,12 @@
 package io.fizeau.results.validity;
 
-import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.LinkLoad;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
@@ -81,7 +80,8 @@ final class LinkRules {
 
     private static Optional<Finding> slowEmulator(
             final List<ForkResult> forks, final Predicate<LinkLoad> isTooSlow, final String template) {
-        final long count = forks.stream().map(ForkMetrics::linkLoad).filter(isTooSlow).count();
+        final long count =
+                forks.stream().map(ForkMetrics::linkLoad).filter(isTooSlow).count();
         return count == 0
                 ? Optional.empty()
                 : Optional.of(Finding.of(

@@ -1,12 +1,11 @@
 package io.fizeau.results.validity;
 
-import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
-import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;

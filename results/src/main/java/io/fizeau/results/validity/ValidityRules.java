@@ -1,6 +1,5 @@
 package io.fizeau.results.validity;
 
-import io.fizeau.results.metric.WarmUpRules;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.ForkMetrics;
@@ -9,6 +8,7 @@ import io.fizeau.results.metric.Responses;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.metric.WarmUpMetrics;
+import io.fizeau.results.metric.WarmUpRules;
 import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;

@@ -1,12 +1,11 @@
 package io.fizeau.results.cli;
 
-import io.fizeau.results.run.HostFields;
 import static io.fizeau.results.cli.RunCommands.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.compare.Verdict;
-import io.fizeau.results.metric.ClockResolution;
+import io.fizeau.results.run.HostFields;
 import io.fizeau.results.run.JarRows;
 import java.nio.file.Path;
 import java.util.List;

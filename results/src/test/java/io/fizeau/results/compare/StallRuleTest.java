@@ -1,11 +1,11 @@
 package io.fizeau.results.compare;
 
-import io.fizeau.results.metric.RecordedStalls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.metric.OpenLoopMetrics;
 import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.Uncertainty;

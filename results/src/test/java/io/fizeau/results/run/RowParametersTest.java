@@ -19,7 +19,7 @@ class RowParametersTest {
         "delay=soon,                        NaN, 0,   NaN, delay=soon"
     })
     void shouldReadTheLinkToTheServer(String impair, double delayNs, double lossPercent, double rate, String rest) {
-        final LinkParameter link = LinkParameter.of(new RowKey("", Map.of(LinkParameter.NAME, impair)));
+        final LinkParameter link = new RowKey("", Map.of(LinkParameter.NAME, impair)).link();
 
         assertThat(List.of(link.delayNs(), link.lossPercent(), link.bitsPerSecond()))
                 .containsExactly(delayNs, lossPercent, rate);

@@ -1,12 +1,11 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.results.run.ProfileLabels;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.protocol.ForkFiles;
-import io.fizeau.results.run.StoredProfile;
+import io.fizeau.results.run.ProfileLabels;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

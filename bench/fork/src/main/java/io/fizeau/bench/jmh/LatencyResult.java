@@ -1,8 +1,7 @@
 package io.fizeau.bench.jmh;
 
-import io.fizeau.results.suite.Metrics;
 import io.fizeau.bench.common.latency.LatencyDistribution;
-import io.fizeau.results.metric.Percentile;
+import io.fizeau.results.suite.Metrics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -61,8 +60,8 @@ public final class LatencyResult extends Result<LatencyResult> {
                 .takeWhile(distribution::isSupported)
                 .max()
                 .orElse(0);
-        results.add(
-                new ScalarDerivativeResult(label + ':' + Metrics.SUPPORTED_SUFFIX, supported, "%", AggregationPolicy.MIN));
+        results.add(new ScalarDerivativeResult(
+                label + ':' + Metrics.SUPPORTED_SUFFIX, supported, "%", AggregationPolicy.MIN));
         return results;
     }
 

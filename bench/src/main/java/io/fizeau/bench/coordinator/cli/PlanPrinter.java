@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.cli;
 
-import io.fizeau.results.document.Phrases;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
@@ -64,9 +63,9 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.document.ControlCharacters;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.slo.SloLimit;

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.doctor;
 
-import io.fizeau.results.run.HostFields;
 import io.fizeau.bench.common.host.ClockProbe;
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.pin.CoreToCoreLatency;
@@ -15,7 +14,7 @@ import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.ClockResolution;
+import io.fizeau.results.run.HostFields;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.LinkSpeed;
 import io.fizeau.transports.link.Links;

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.experiment;
 
-import org.openjdk.jmh.util.Utils;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.core.error.TransportException;
 import java.io.File;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.openjdk.jmh.util.Utils;
 
 /** Finds the {@code java} executable for a path or a feature version. */
 public final class JdkLocator {

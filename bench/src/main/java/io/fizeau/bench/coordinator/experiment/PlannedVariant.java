@@ -48,7 +48,9 @@ public record PlannedVariant(
 
     /** Returns whether this located variant runs on another JVM than this process. Only that JVM knows which transports it can run. */
     public boolean hasOtherJdk() {
-        return java.isEmpty() ? BenchProperties.defaultJava().isPresent() : !java.equals(JdkLocator.executable(System.getProperty("java.home")));
+        return java.isEmpty()
+                ? BenchProperties.defaultJava().isPresent()
+                : !java.equals(JdkLocator.executable(System.getProperty("java.home")));
     }
 
     /** Returns the path of one of this variant's keys in an experiment file, such as {@code variants.zgc.jvmArgs}. */

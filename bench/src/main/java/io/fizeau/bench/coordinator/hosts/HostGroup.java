@@ -167,8 +167,8 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         final PreparedHost hostWithoutManifest = new PreparedHost(host, home, address, "");
         final String manifest = checkedManifest(
                 host.name(),
-                host.query(hostWithoutManifest.launcherScript(
-                        List.of(MEASURED_JAVA, RemoteManifest.class.getName(), host.name(), address, host.resolvedName()))));
+                host.query(hostWithoutManifest.launcherScript(List.of(
+                        MEASURED_JAVA, RemoteManifest.class.getName(), host.name(), address, host.resolvedName()))));
         return new PreparedHost(host, home, RemoteManifest.valueAt(manifest, "/address"), manifest);
     }
 

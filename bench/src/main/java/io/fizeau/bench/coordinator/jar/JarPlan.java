@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.jar;
 
-import io.fizeau.results.document.Phrases;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ADAPTIVE;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AFFECTED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
@@ -19,8 +18,8 @@ import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;

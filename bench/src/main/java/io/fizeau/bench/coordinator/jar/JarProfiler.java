@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.jar;
 
-import io.fizeau.results.run.ProfileLabels;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.common.profile.ExternalProfiler;
@@ -12,7 +11,7 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.results.run.StoredProfile;
+import io.fizeau.results.run.ProfileLabels;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,14 +1,13 @@
 package io.fizeau.bench.coordinator.jar;
 
-import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.common.settings.LibrarySwap;
+import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.source.RevisionTree;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.openjdk.jmh.util.Utils;
 
 /**
  * One side of a comparison of JMH jars. Immutable.

@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
+import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.openjdk.jmh.util.Utils;
 
 /**
  * A query to another build or JVM. It runs that build's {@link BuildQueryMain} in a separate process.

@@ -1,8 +1,8 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.LibrarySwap;
+import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.coordinator.source.CodeHash;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.util.Utils;
 
 /**
  * The launch configuration of a variant's forks. The forks' servers inherit the same configuration. Immutable.

@@ -5,16 +5,10 @@ import io.fizeau.bench.coordinator.source.JmhLog;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.ForkProcess;
 import io.fizeau.bench.engine.ProcessTree;
-import io.fizeau.core.error.TransportException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -158,5 +152,4 @@ final class RunningFork implements ForkProcess {
         processes.close();
         awaitExit(Duration.ofSeconds(10));
     }
-
 }

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.hosts;
 
-import io.fizeau.results.metric.RecordedStalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,7 +7,7 @@ import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.core.host.ProtocolCounters;
 import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.metric.ForkMetrics;
-import io.fizeau.results.metric.StallMetrics;
+import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;

@@ -8,7 +8,6 @@ import io.fizeau.bench.coordinator.cli.DryRun;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.RowMetrics;
-import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -136,9 +135,9 @@ class BenchmarksMainIT {
 
             assertThat(RunReader.read(directory.resolve("result.json")).rows())
                     .hasSize(2)
-                    .allSatisfy(row -> assertThat(
-                                    RowMetrics.value(row, Metrics.P50).value())
-                            .isGreaterThan(2 * LinkParameter.of(row.key()).delayNs()));
+                    .allSatisfy(
+                            row -> assertThat(RowMetrics.value(row, Metrics.P50).value())
+                                    .isGreaterThan(2 * row.key().link().delayNs()));
             assertThat(jar.out()).doesNotContain("without the impairment");
             assertThat(jar.err()).doesNotContain("ForkProfiler");
         }

@@ -1,10 +1,10 @@
 package io.fizeau.bench.fork.load;
 
-import io.fizeau.results.suite.Metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.fizeau.results.metric.Saturation;
+import io.fizeau.results.suite.Metrics;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

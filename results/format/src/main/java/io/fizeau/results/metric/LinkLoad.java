@@ -1,6 +1,5 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import java.util.function.ToDoubleFunction;

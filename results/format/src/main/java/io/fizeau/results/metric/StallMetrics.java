@@ -1,8 +1,5 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.run.ForkResult;
-import io.fizeau.results.run.Row;
-
 /** The secondary results that describe the host stalls of a fork. Stateless. */
 public final class StallMetrics {
     /** The fraction of a CPU quota's periods in which the cgroup was throttled; absent without a quota. */
@@ -18,5 +15,4 @@ public final class StallMetrics {
     public static final String MAX = "stalls:max";
 
     private StallMetrics() {}
-
 }

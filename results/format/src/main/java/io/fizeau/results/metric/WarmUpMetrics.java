@@ -1,9 +1,5 @@
 package io.fizeau.results.metric;
 
-import io.fizeau.results.run.ForkResult;
-import java.util.List;
-import java.util.function.DoublePredicate;
-
 /** The secondary results that describe a fork's warm-up. Stateless. */
 public final class WarmUpMetrics {
     /** The duration of the adaptive warm-up in milliseconds. */
@@ -28,5 +24,4 @@ public final class WarmUpMetrics {
     public static final String LINK_FULL = "warmup:linkFull";
 
     private WarmUpMetrics() {}
-
 }

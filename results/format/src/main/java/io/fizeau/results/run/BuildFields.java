@@ -1,28 +1,18 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.StdConverter;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Converts between the flat fields of a build and their JSON, which nests the versions of the libraries. The field of a
+ * Converts the flat fields of a build to their JSON, which nests the versions of the libraries. The field of a
  * library is {@value #DEPENDENCY_PREFIX} and its name. Stateless.
  */
 public final class BuildFields extends StdConverter<Map<String, String>, Map<String, Object>> {
     /** The prefix of the fields that hold the version of a library. */
     public static final String DEPENDENCY_PREFIX = "dependencies.";
 
-    private static final String DEPENDENCIES = "dependencies";
-
-    static Map<String, String> read(final JsonNode build) {
-        final Map<String, String> fields = new LinkedHashMap<>(JsonFile.textMap(build));
-        fields.remove(DEPENDENCIES);
-        JsonFile.textMap(build.path(DEPENDENCIES))
-                .forEach((library, version) -> fields.put(DEPENDENCY_PREFIX + library, version));
-        return Collections.unmodifiableMap(fields);
-    }
+    static final String DEPENDENCIES = "dependencies";
 
     @Override
     public Map<String, Object> convert(final Map<String, String> fields) {

@@ -48,11 +48,6 @@ public final class LinkParameter {
         }
     }
 
-    /** Returns the link of a row. A row without an impairment has no delay, loss or rate limit. */
-    public static LinkParameter of(final RowKey key) {
-        return new LinkParameter(key.param(NAME));
-    }
-
     /** Returns the added one-way delay. */
     public double delayNs() {
         return value("delay").isEmpty() ? 0 : NumberParser.durationNs(value("delay"));

@@ -1,8 +1,7 @@
 package io.fizeau.results.run;
 
-import io.fizeau.results.document.Phrases;
-import io.fizeau.results.document.Document;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;

@@ -1,11 +1,10 @@
 package io.fizeau.bench.common.host;
 
-import io.fizeau.results.run.HostFields;
 import io.fizeau.bench.common.pin.Sysctl;
 import io.fizeau.core.host.Cgroups;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.SocketBuffer;
-import io.fizeau.results.metric.ClockResolution;
+import io.fizeau.results.run.HostFields;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

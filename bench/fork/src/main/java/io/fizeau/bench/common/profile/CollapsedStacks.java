@@ -1,7 +1,6 @@
 package io.fizeau.bench.common.profile;
 
 import io.fizeau.results.run.ProfileLabels;
-import io.fizeau.results.run.StoredProfile;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.fizeau.bench.common.profile;
 
 import io.fizeau.results.run.ProfileLabels;
-import io.fizeau.results.run.StoredProfile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,34 +1,17 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.common.settings.BenchmarkJvm;
-import io.fizeau.bench.coordinator.experiment.PlannedVariant;
-import io.fizeau.bench.coordinator.plan.SuitePlan;
-import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.server.ServerProcess;
 import io.fizeau.bench.server.ServerSettings;
-import io.fizeau.bench.suite.Suites;
-import io.fizeau.bench.suite.Topology;
 import io.fizeau.core.error.TransportException;
-import io.fizeau.core.registry.ConfiguredTransport;
-import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Connections;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.Node;
 import io.fizeau.core.transport.NodeContext;
-import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.transports.link.LinkClient;
-import io.fizeau.transports.link.NamedJava;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 
 /** Starts servers on another host and connects to them, on the JDK and with the options of a fork. Stateless. */
 public final class ServerCheckMain {

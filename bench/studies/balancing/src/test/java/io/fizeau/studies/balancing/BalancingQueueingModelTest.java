@@ -1,13 +1,12 @@
 package io.fizeau.studies.balancing;
 
-import io.fizeau.results.suite.Metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.sun.management.ThreadMXBean;
 import io.fizeau.bench.protocol.ServiceTime;
-import io.fizeau.results.metric.Saturation;
+import io.fizeau.results.suite.Metrics;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.SplittableRandom;

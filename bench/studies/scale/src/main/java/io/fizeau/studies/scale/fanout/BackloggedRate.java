@@ -1,7 +1,6 @@
 package io.fizeau.studies.scale.fanout;
 
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.metric.Saturation;
 
 /**
  * Measures the rate of deliveries from the time that they fell behind for good. Before that, buffers accept more than the path

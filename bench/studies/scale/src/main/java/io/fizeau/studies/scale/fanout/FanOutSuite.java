@@ -1,6 +1,5 @@
 package io.fizeau.studies.scale.fanout;
 
-import io.fizeau.core.host.HostMemory;
 import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
@@ -15,6 +14,7 @@ import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.SuiteTimes;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
+import io.fizeau.core.host.HostMemory;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.suite.ChartMetric;

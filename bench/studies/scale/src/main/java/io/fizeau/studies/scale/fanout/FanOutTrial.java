@@ -15,7 +15,6 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.diagnosis.Counter;
-import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.studies.scale.connections.MultiConnectionParams;
 import io.fizeau.transports.link.ImpairedHop;
