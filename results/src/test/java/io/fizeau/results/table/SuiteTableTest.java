@@ -76,7 +76,7 @@ class SuiteTableTest {
                 .note("clientCpu", "none")
                 .note("clientWaits", "sleep");
         assertThat(RunResults.read(builder.write()).summaryText())
-                .contains(", emulated link.")
+                .contains(", emulated link, threads not pinned.")
                 .doesNotContain("loopback");
 
         builder.closed(0, "tcp-nio", 8000)

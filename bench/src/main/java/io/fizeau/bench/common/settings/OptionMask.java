@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Replaces the values of JVM options in a text before it is stored or printed: those of {@link SecretOptions}, and all
@@ -79,7 +80,7 @@ public final class OptionMask {
                 || !(masksAll || environmentOptions.contains(option) || SecretOptions.isSecret(option))) {
             return option;
         }
-        SecretOptions.secretsOf(option).stream()
+        Stream.concat(Stream.of(value), SecretOptions.secretsOf(option).stream())
                 .filter(secret -> secret.length() >= MIN_COPY_LENGTH)
                 .forEach(secrets::add);
         final List<String> values = valuesByKey.computeIfAbsent(key, any -> new ArrayList<>());
@@ -100,7 +101,7 @@ public final class OptionMask {
         return mask(options, true);
     }
 
-    /** Masks what a program has printed or thrown: its options, and exact copies of the secrets seen so far. */
+    /** Masks what a program has printed or thrown: its options, and exact copies of the values and secrets masked so far. */
     public synchronized String maskOutput(final String output) {
         String text = maskText(output);
         for (final String secret : secrets) {

@@ -21,8 +21,9 @@ public final class SecretOptions {
     /** The placeholder, which is numbered from the second distinct value of a key. */
     static final Pattern ANY_PLACEHOLDER = Pattern.compile("<value\\d*>");
 
+    /** In a spec, the separator is encoded, and the next equals sign belongs to another of its options. */
     static final Pattern KEY = Pattern.compile(
-            "-(?:(?:D|javaagent:|agentlib:|agentpath:)[^\\s='\"]++=|Xrun\\w+:|XX:On(?:OutOfMemory)?Error=)");
+            "-(?:(?:D|javaagent:|agentlib:|agentpath:)(?![^\\s=]*?%3d)[^\\s='\"]++=|Xrun\\w+:|XX:On(?:OutOfMemory)?Error=)");
 
     private static final Pattern HARNESS_KEY = Pattern.compile("-D(?:fizeau\\.|jmh\\.|compilerBlackholesEnabled=)");
 

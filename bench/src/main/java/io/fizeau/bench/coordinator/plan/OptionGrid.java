@@ -100,7 +100,10 @@ final class OptionGrid {
         TransportSpec spec = transport.spec();
         for (final Axis axis : axes) {
             final String value = axis.valueIn(effective);
-            if (!axis.option().differsWhenUnset() && !value.isEmpty()) {
+            // An explicit batch size also sets the length of a datagram.
+            final boolean setsMtu = axis.option().equals(CommonOptions.BATCH_BYTES)
+                    && effective.transport().options().containsKey("mtu");
+            if (!axis.option().differsWhenUnset() && !setsMtu && !value.isEmpty()) {
                 spec = axis.apply(spec, value);
             }
         }

@@ -10,7 +10,9 @@ import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.fixture.IterationTimes;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.Priming;
+import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.protocol.ServiceTime;
 import io.fizeau.bench.suite.SuiteTimes;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
@@ -45,6 +47,9 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
 
     /** The limit of the adaptive warm-up, as a multiple of the fixed warm-up. */
     private static final long WARM_UP_LIMIT_FACTOR = 10;
+
+    /** Replaces it if the handler blocks. A library's thread pool then competes with the compilers for the CPUs. */
+    private static final long BLOCKING_WARM_UP_LIMIT_FACTOR = 40;
 
     /** The time up to which an iteration is lengthened to cover a whole trace. */
     static final Duration MAX_REPLAY_TIME = Duration.ofSeconds(30);
@@ -88,7 +93,7 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
                 options.getWarmupIterations().orElse(parts),
                 atLeast(timeOr(options.getWarmupTime(), Duration.ofMillis(warmUp.toMillis() / parts)), minWarmUp),
                 isAdaptive
-                        ? Collections.max(List.of(warmUp, DEFAULT_TIME)).multipliedBy(WARM_UP_LIMIT_FACTOR)
+                        ? Collections.max(List.of(warmUp, DEFAULT_TIME)).multipliedBy(warmUpLimitFactor(row))
                         : Duration.ZERO,
                 count,
                 measurementTime(
@@ -146,6 +151,13 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
                 rate == null
                         ? 1e9 / (double) path.roundTrip().plus(LOCAL_ROUND_TRIP).toNanos()
                         : Arrivals.parseRate(rate));
+    }
+
+    private static long warmUpLimitFactor(final PlannedRow row) {
+        return ServiceTime.parse(row.params().getOrDefault("service", TrialSettings.NO_SERVICE_TIME))
+                        .isBlocking()
+                ? BLOCKING_WARM_UP_LIMIT_FACTOR
+                : WARM_UP_LIMIT_FACTOR;
     }
 
     /** Returns the time that covers a trace, or the rare pauses that make the tail of an open loop. */

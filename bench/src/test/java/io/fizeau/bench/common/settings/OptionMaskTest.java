@@ -66,6 +66,26 @@ class OptionMaskTest {
     }
 
     @Test
+    void shouldRemoveCopiesOfEveryMaskedValueFromOutput() {
+        EnvironmentOptions environment = new EnvironmentOptions(List.of("-Dlicence=madeUp1"));
+        List<String> options = List.of("-Ddb.url=madeUp2");
+        String output = "cannot use madeUp1 for madeUp2";
+
+        assertThat(new OptionMask(options, environment, false).maskOutput(output))
+                .isEqualTo("cannot use <value> for madeUp2");
+        assertThat(new OptionMask(options, environment, true).maskOutput(output))
+                .isEqualTo("cannot use <value> for <value>");
+    }
+
+    @Test
+    void shouldKeepTheOptionsOfASpecAfterACommandWithASecret() {
+        String spec = "http?command=%s&url=/items&headers=X-Key";
+
+        assertThat(mask().maskText(spec.formatted(SpecPart.encode("java -Ddb.password=madeUp Server"))))
+                .isEqualTo(spec.formatted(SpecPart.encode("java -Ddb.password=<value> Server")));
+    }
+
+    @Test
     void shouldKeepDifferentValuesDifferentAndEqualOnesEqual() {
         OptionMask mask = mask("-Dtoken=ab", "-Dtoken=abc");
 

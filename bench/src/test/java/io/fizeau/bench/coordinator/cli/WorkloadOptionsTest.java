@@ -101,6 +101,14 @@ class WorkloadOptionsTest {
 
     /** Each of the two recordings has 1,000 rows in 10 s. */
     @ParameterizedTest
+    @CsvSource({"constant:1ms, 10", "sleep:1ms, 40"})
+    void shouldAllowALongerWarmUpIfTheHandlerBlocks(String service, int seconds) {
+        assertThat(dryRun("run --transports tcp-nio --suites openloop --rates 100 -- -p service=" + service)
+                        .plan())
+                .contains("plus up to " + seconds + " s adaptive");
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {

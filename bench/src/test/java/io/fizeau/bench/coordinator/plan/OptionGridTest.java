@@ -69,6 +69,7 @@ class OptionGridTest {
                 "aeron-udp | -p mtu=1408,8192 | aeron-udp?mtu=1408 | 1",
                 "aeron-udp | -p mtu=4096,8192 | aeron-udp?mtu=1408 | 2",
                 "tcp-nio | -p batchBytes=8k,64k -p noDelay=false,true | tcp-nio?batchBytes=64k&noDelay=true | 3",
+                "aeron-udp | -p batchBytes=4k,16k | aeron-udp | 2",
                 "tcp-nio+zstd | -p zstd.level=9,19 | tcp-nio+zstd?level=1 | 2",
                 "aeron-udp | -p idle=spin,yield -p termLength=1m,4m | aeron-udp | 4"
             })

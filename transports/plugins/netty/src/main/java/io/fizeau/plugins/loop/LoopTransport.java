@@ -40,7 +40,8 @@ public abstract class LoopTransport implements Transport {
                     LoopWaitStrategy.class,
                     LoopWaitStrategy.SPIN,
                     "how the event loop waits for I/O: spin, or block as Netty does by default and with threading=internal")
-            .relieving(Relief.WAKE_UPS, LoopWaitStrategy.SPIN);
+            .relieving(Relief.WAKE_UPS, LoopWaitStrategy.SPIN)
+            .differingWhenUnset();
     private static final Option<Integer> MAX_MESSAGE = StandardOptions.maxMessage(1 << 20, 64, 16 << 20);
 
     /** The kernel reports a closed or killed peer at once. This bound leaves room for a loaded host. */
