@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
@@ -292,7 +293,9 @@ public record Plugin(String path, List<Path> classPath, Map<String, BenchmarkLis
         final Path log = project.resolve("target/fizeau-maven.log");
         final ProcessBuilder builder = new ProcessBuilder(
                 maven, "-B", "-q", MAVEN_GOAL, "-DincludeScope=runtime", "-Dmdep.outputFile=" + classPathFile);
-        builder.environment().putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
+        if (BenchProperties.defaultJava().isEmpty()) { // otherwise Maven finds that older Java, on which the plug-in must run
+            builder.environment().putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
+        }
         final Process process = builder.directory(project.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
