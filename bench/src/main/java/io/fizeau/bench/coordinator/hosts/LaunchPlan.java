@@ -44,6 +44,10 @@ record LaunchPlan(List<TransportSpec> transports, List<RequestedJvm> jvms, List<
             CommonOptions.PATH_QUEUE.name(),
             "connectTimeout",
             "driverThreading",
+            "executor",
+            "liveness",
+            "ordered",
+            "readTimeout",
             "termLength");
 
     /**

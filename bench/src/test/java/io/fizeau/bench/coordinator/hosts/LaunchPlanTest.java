@@ -68,6 +68,17 @@ class LaunchPlanTest extends LaunchRoleContract {
         assertThatThrownBy(() -> plan.command(other, host -> "/logs")).hasMessageContaining("rejected transport");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"grpc?executor=application", "tcp-blocking?readTimeout=0s", "http2?ordered=true", "quic?liveness=9s"})
+    void shouldAcceptAnOptionThatASuiteDerives(String spec) {
+        LaunchPlan plan = new LaunchPlan(List.of(TransportSpec.parse(spec.split("[?]", -1)[0])), JVMS, ADDRESSES);
+        LaunchRequest request = new LaunchRequest("SERVER", 1, spec, parameters, JVM);
+
+        assertThat(((RemoteCommand.JavaMain) plan.command(request, host -> "/logs")).arguments())
+                .contains(spec);
+    }
+
     @Test
     void shouldAcceptThePlannedTransportsWithTheOptionsOfTheHarness() {
         LaunchPlan plan = new LaunchPlan(
