@@ -70,7 +70,12 @@ class LaunchPlanTest extends LaunchRoleContract {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"grpc?executor=application", "tcp-blocking?readTimeout=0s", "http2?ordered=true", "quic?liveness=9s"})
+            strings = {
+                "grpc?executor=application",
+                "tcp-blocking?readTimeout=0s",
+                "http2?ordered=true",
+                "quic?liveness=9s"
+            })
     void shouldAcceptAnOptionThatASuiteDerives(String spec) {
         LaunchPlan plan = new LaunchPlan(List.of(TransportSpec.parse(spec.split("[?]", -1)[0])), JVMS, ADDRESSES);
         LaunchRequest request = new LaunchRequest("SERVER", 1, spec, parameters, JVM);
