@@ -43,7 +43,7 @@ final class ExportLock implements AutoCloseable {
                 boolean isHeld = false;
                 try {
                     await(channel, () -> progress.onWait(directory));
-                    // A lock on a file that the previous holder has deleted excludes nobody.
+                    // A lock on a file that the previous holder has deleted does not exclude other exports.
                     isHeld = before.isPresent() && before.equals(identity(file));
                 } finally {
                     if (!isHeld) {
