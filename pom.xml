@@ -873,7 +873,7 @@
         <!-- `processing` is excluded, because it warns about every annotation that no processor claims. -->
         <lint>-Xlint:all,-processing</lint>
         <!-- Style checks that this code does not follow. -->
-        <errorprone.off>-Xep:AnnotateFormatMethod:OFF -Xep:BoxingComparator:OFF -Xep:ExposedPrivateType:OFF -Xep:InlineFormatString:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ReferenceEquality:OFF</errorprone.off>
+        <errorprone.off>-Xep:AnnotateFormatMethod:OFF -Xep:BoxingComparator:OFF -Xep:ExposedPrivateType:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ReferenceEquality:OFF</errorprone.off>
         <errorprone>-Xplugin:ErrorProne ${errorprone.off} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</errorprone>
       </properties>
       <build>
