@@ -73,7 +73,7 @@
     <async-profiler.version>4.6</async-profiler.version>
     <jna.version>5.19.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.0</jackson.version>
     <jcstress.version>0.16</jcstress.version>
     <checkstyle.version>14.6.0</checkstyle.version>
     <errorprone.version>2.54.0</errorprone.version>
@@ -236,7 +236,7 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>

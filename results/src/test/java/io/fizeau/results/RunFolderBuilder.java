@@ -1,8 +1,5 @@
 package io.fizeau.results;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Note;
@@ -15,6 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes synthetic run folders in the format of {@code fizeau run}, for tests. */
 public final class RunFolderBuilder {
@@ -94,7 +94,7 @@ public final class RunFolderBuilder {
         currentVariant = name;
         if (manifest.path("variants")
                 .valueStream()
-                .noneMatch(node -> node.path("name").asText().equals(name))) {
+                .noneMatch(node -> node.path("name").asString().equals(name))) {
             final ObjectNode node = manifest.withArray("variants").addObject().put("name", name);
             node.set("jvmArgs", JSON.valueToTree(jvmArgs));
             for (final String field : new String[] {"build", "jvm", "transports"}) {
@@ -121,7 +121,7 @@ public final class RunFolderBuilder {
 
     public RunFolderBuilder bare(final String spec, final String bare) {
         manifest.get("transports").forEach(node -> {
-            if (node.get("spec").asText().equals(spec)) {
+            if (node.get("spec").asString().equals(spec)) {
                 ((ObjectNode) node).put("baseSpec", bare);
             }
         });
@@ -354,7 +354,7 @@ public final class RunFolderBuilder {
 
     /** Writes the manifest and returns the run folder. */
     public Path write() {
-        if (!manifest.has("suites") && !manifest.path("topology").asText().equals(JarRows.TOPOLOGY)) {
+        if (!manifest.has("suites") && !manifest.path("topology").asString().equals(JarRows.TOPOLOGY)) {
             manifest.set("suites", JSON.valueToTree(StoredSuites.ALL));
         }
         manifest.putObject("rounds")

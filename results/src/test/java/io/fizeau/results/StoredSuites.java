@@ -1,6 +1,5 @@
 package io.fizeau.results;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.suite.DescriptorCatalog;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.ObjectMapper;
 
 /** A copy of the descriptors of Fizeau's suites. A test of bench keeps it up to date. */
 public final class StoredSuites implements DescriptorCatalog {

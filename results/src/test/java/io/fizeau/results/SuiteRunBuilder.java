@@ -1,8 +1,5 @@
 package io.fizeau.results;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.LoadModel;
@@ -16,6 +13,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a run of any suite from its descriptor alone. Each value has 1% of seeded noise. */
 public final class SuiteRunBuilder {
@@ -67,7 +67,7 @@ public final class SuiteRunBuilder {
         Map<String, String> all = new HashMap<>(Map.of("transport", "tcp-nio", "messageBytes", "32"));
         all.putAll(params);
         String transport = all.getOrDefault("transport", "");
-        if (!builder.manifest().get("transports").findValuesAsText("spec").contains(transport)) {
+        if (!builder.manifest().get("transports").findValuesAsString("spec").contains(transport)) {
             builder.transport(transport, "spinning");
         }
         for (int round = 0; round < rounds; round++) {

@@ -2,12 +2,12 @@ package io.fizeau.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs shortened impaired-link suites over a TUN device in a network namespace. */
 @Tag("known-answer")
@@ -146,6 +146,6 @@ class ImpairedSuitesIT extends ImpairedJmhRuns {
     private String note(final String name) throws IOException {
         final JsonNode all =
                 new ObjectMapper().readTree(directory.resolve("notes.json").toFile());
-        return all.path(name).asText();
+        return all.path(name).asString();
     }
 }

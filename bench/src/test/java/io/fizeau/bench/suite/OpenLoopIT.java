@@ -2,8 +2,6 @@ package io.fizeau.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.LatencyResult;
 import java.io.File;
@@ -29,6 +27,8 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs a shortened open loop through JMH: one or two forks of two iterations. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -108,9 +108,9 @@ class OpenLoopIT {
         final RunResult result =
                 run("OpenLoopBenchmark", transport, "constant", 1, receivers, "-Dfizeau.notes=" + notes);
         final JsonNode recordedNotes = new ObjectMapper().readTree(notes.toFile());
-        assertThat(recordedNotes.get("clientWaits").asText()).matches("yield|spin");
+        assertThat(recordedNotes.get("clientWaits").asString()).matches("yield|spin");
         assertThat(recordedNotes.get("clientReceivers").asInt()).isEqualTo(receivers);
-        assertThat(recordedNotes.get("clientReceiversWait").asText()).matches(expectedWaitStrategy);
+        assertThat(recordedNotes.get("clientReceiversWait").asString()).matches(expectedWaitStrategy);
         if (transport.equals("inproc")) {
             assertThat(score(result, "client:polls.useful")).isBetween(1e-9, 1.0);
         } else {

@@ -2,7 +2,6 @@ package io.fizeau.bench.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** The tests of results iterate over a copy of the descriptors, because that module knows no suite. */
 class StoredDescriptorsTest {

@@ -1,14 +1,14 @@
 package io.fizeau.results.document;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Ordered name-value pairs that form a JSON object or a CSV record. A value is a string, number, boolean,
@@ -87,7 +87,7 @@ public final class Fields {
         if (value instanceof Number number) {
             return nodes.numberNode(number.longValue());
         }
-        return value instanceof Boolean flag ? nodes.booleanNode(flag) : nodes.textNode(value.toString());
+        return value instanceof Boolean flag ? nodes.booleanNode(flag) : nodes.stringNode(value.toString());
     }
 
     /** Returns the fields as single-line JSON. */

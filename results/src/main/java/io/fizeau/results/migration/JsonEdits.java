@@ -1,11 +1,11 @@
 package io.fizeau.results.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Changes JSON trees in place, and ignores nodes of an unexpected type. Stateless. */
 final class JsonEdits {
@@ -30,8 +30,8 @@ final class JsonEdits {
 
     /** Renames the text of a field. */
     static void renameValue(final JsonNode node, final String field, final Renames renames) {
-        if (node instanceof ObjectNode object && object.path(field).isTextual()) {
-            object.put(field, renames.apply(object.path(field).asText()));
+        if (node instanceof ObjectNode object && object.path(field).isString()) {
+            object.put(field, renames.apply(object.path(field).asString("")));
         }
     }
 

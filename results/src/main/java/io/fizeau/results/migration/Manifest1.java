@@ -1,9 +1,9 @@
 package io.fizeau.results.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** From {@code fizeau.manifest/1}, whose terms were not those of the field, and whose statuses were only sentences. */
 final class Manifest1 implements RunStep {
@@ -92,7 +92,7 @@ final class Manifest1 implements RunStep {
         for (final ObjectNode bracket : JsonEdits.objects(manifest.path("sweep").path("brackets"))) {
             JsonEdits.renameFields(bracket, FIELDS);
             JsonEdits.renameValue(bracket, "state", BRACKET_STATES);
-            bracket.put("generatorLimited", bracket.path("reason").asText().startsWith("the generator"));
+            bracket.put("generatorLimited", bracket.path("reason").asString("").startsWith("the generator"));
             upgradeParams(bracket.path("params"));
         }
         JsonEdits.objects(manifest.path("forks")).forEach(Manifest1::upgradeFork);
@@ -101,7 +101,7 @@ final class Manifest1 implements RunStep {
     /** The first transport is the baseline. In this version, it was the harness's own floor, which ran in fewer rounds. */
     private static void moveFloorToEnd(final JsonNode transports) {
         if (transports instanceof ArrayNode array
-                && array.path(0).path("spec").asText().equals("inproc")) {
+                && array.path(0).path("spec").asString("").equals("inproc")) {
             array.add(array.remove(0));
         }
     }
@@ -119,14 +119,14 @@ final class Manifest1 implements RunStep {
             JsonEdits.renameValue(notes, "serverThreading", THREADING);
             JsonEdits.renameValue(notes, "sweep", SWEEP_OUTCOMES);
             if (notes.has("link")) {
-                notes.put("link.status", linkStatus(notes.path("link.verdict").asText()));
+                notes.put("link.status", linkStatus(notes.path("link.verdict").asString("")));
             }
             // Only the loss suites had this parameter. The note also has the seed of the round.
             if (notes.has("impairment") && fork.path("params") instanceof ObjectNode params && !params.has("impair")) {
-                params.put("impair", notes.path("impairment").asText().replaceFirst(":seed=-?\\d+", ""));
+                params.put("impair", notes.path("impairment").asString("").replaceFirst(":seed=-?\\d+", ""));
             }
         }
-        if (fork.path("benchmark").asText().matches(".*[.](Balancing|Caching|Failover)Benchmark[.].*")) {
+        if (fork.path("benchmark").asString("").matches(".*[.](Balancing|Caching|Failover)Benchmark[.].*")) {
             JsonEdits.addFinding(
                     JsonEdits.findings(fork),
                     "STALLS_REMOVED",

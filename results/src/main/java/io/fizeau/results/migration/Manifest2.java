@@ -1,7 +1,5 @@
 package io.fizeau.results.migration;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.suite.DescriptorCatalog;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -10,6 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** From {@code fizeau.manifest/2}, which stored neither its suites nor the findings of its forks. */
 final class Manifest2 implements RunStep {
@@ -55,7 +55,7 @@ final class Manifest2 implements RunStep {
         final List<ObjectNode> forks = JsonEdits.objects(manifest.path("forks"));
         for (final ObjectNode fork : forks) {
             final String violation =
-                    fork.path("notes").path("linearizabilityViolation").asText();
+                    fork.path("notes").path("linearizabilityViolation").asString("");
             if (!violation.isEmpty()) {
                 JsonEdits.addFinding(
                         JsonEdits.findings(fork),
@@ -68,7 +68,7 @@ final class Manifest2 implements RunStep {
         addSuites(
                 manifest.putArray("suites"),
                 forks.stream()
-                        .map(fork -> fork.path("benchmark").asText())
+                        .map(fork -> fork.path("benchmark").asString(""))
                         .distinct()
                         .filter(benchmark -> !REMOVED.matcher(benchmark).matches())
                         .toList());

@@ -1,7 +1,7 @@
 package io.fizeau.results.migration;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** From {@code fizeau.manifest/3}, whose earlier runs describe the chart of an event as a timeline. */
 final class Manifest3 implements RunStep {
@@ -24,16 +24,16 @@ final class Manifest3 implements RunStep {
     }
 
     private static void addChart(final ArrayNode charts, final ObjectNode timeline) {
-        final String quantity = timeline.path("quantity").asText();
+        final String quantity = timeline.path("quantity").asString("");
         charts.addObject()
                 .put("name", quantity.replaceAll("[^a-z0-9]+", "-"))
                 .put("form", "EVENT")
                 .put("quantity", quantity)
                 .put("parameter", "")
-                .put("description", timeline.path("description").asText())
+                .put("description", timeline.path("description").asString(""))
                 .putArray("metrics")
                 .addObject()
-                .put("label", timeline.path("event").asText())
+                .put("label", timeline.path("event").asString(""))
                 .set("metric", timeline.get("eventDuration"));
     }
 }

@@ -1,11 +1,11 @@
 package io.fizeau.results.migration;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** From {@code fizeau.manifest/5}, in which the baseline of a tuning is the spec without the tuned options. */
 final class Manifest5 implements RunStep {
@@ -15,16 +15,16 @@ final class Manifest5 implements RunStep {
     public void upgrade(final ObjectNode manifest) {
         final Set<String> screened = JsonEdits.objects(manifest.path("forks")).stream()
                 .map(fork -> fork.path("params"))
-                .filter(params -> params.path("tuning").asText().equals("screening"))
-                .map(params -> params.path("transport").asText())
+                .filter(params -> params.path("tuning").asString("").equals("screening"))
+                .map(params -> params.path("transport").asString(""))
                 .collect(Collectors.toSet());
         final List<ObjectNode> transports = JsonEdits.objects(manifest.path("transports"));
         final List<String> untuned = transports.stream()
-                .map(transport -> transport.path(SPEC).asText())
+                .map(transport -> transport.path(SPEC).asString(""))
                 .filter(spec -> !screened.contains(spec))
                 .toList();
         for (final ObjectNode transport : transports) {
-            final String spec = transport.path(SPEC).asText();
+            final String spec = transport.path(SPEC).asString("");
             if (screened.contains(spec)) {
                 untuned.stream()
                         .filter(other -> refines(spec, other))

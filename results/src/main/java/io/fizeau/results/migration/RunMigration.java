@@ -1,12 +1,12 @@
 package io.fizeau.results.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The steps from the version in which a run was stored to today's. It changes no file. Immutable. */
 public final class RunMigration {
@@ -31,7 +31,7 @@ public final class RunMigration {
     /** Converts a manifest or another JSON file of a run in place, if an earlier release wrote it. */
     public static void upgrade(final JsonNode file) {
         if (file instanceof ObjectNode root) {
-            final String schema = root.path(SCHEMA).asText();
+            final String schema = root.path(SCHEMA).asString("");
             final List<RunStep> steps = new RunMigration(schema).steps;
             steps.forEach(step -> upgrade(root, step));
             if (!steps.isEmpty()) {
@@ -44,14 +44,14 @@ public final class RunMigration {
 
     private static void upgrade(final ObjectNode manifest, final RunStep step) {
         for (final ObjectNode fork : JsonEdits.objects(manifest.path("forks"))) {
-            fork.put("benchmark", step.benchmarks().apply(fork.path("benchmark").asText()));
+            fork.put("benchmark", step.benchmarks().apply(fork.path("benchmark").asString("")));
         }
         step.upgrade(manifest);
     }
 
     /** Returns the migration for the other files of a run, given its {@linkplain #upgrade upgraded} manifest. */
     public static RunMigration of(final JsonNode manifest) {
-        return new RunMigration(manifest.path(STORED_SCHEMA).asText());
+        return new RunMigration(manifest.path(STORED_SCHEMA).asString(""));
     }
 
     /** Returns today's full name of a benchmark. */

@@ -1,9 +1,9 @@
 package io.fizeau.results.migration;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts a run of one version of the manifest to the next. It must tolerate any JSON, because a run may be damaged. */
 interface RunStep {

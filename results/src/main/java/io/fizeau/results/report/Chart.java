@@ -1,11 +1,11 @@
 package io.fizeau.results.report;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.Phrases;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The description of a chart, from which a renderer draws it without computing anything. Its texts come from a run, and are

@@ -1,6 +1,5 @@
 package io.fizeau.results.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** The report section with the manifest, except for the forks, which {@link OrderSection} shows. Stateless. */
 final class ManifestSection {
@@ -47,8 +47,10 @@ final class ManifestSection {
             rows.add(List.of(
                     name,
                     isScalarArray
-                            ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(" "))
-                            : value.asText()));
+                            ? value.valueStream()
+                                    .map(element -> element.asString(""))
+                                    .collect(Collectors.joining(" "))
+                            : value.asString("")));
         }
     }
 }

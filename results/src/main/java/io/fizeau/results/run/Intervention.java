@@ -1,9 +1,9 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The summary of a paired run of {@code run --why}, which compares a row with and without a remedy. Immutable.

@@ -1,9 +1,6 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.fizeau.results.migration.AeronNakLabels;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Reads a JMH JSON result file ({@code -rf json}) of any project. Supports the format of JMH 1.37 and of earlier
@@ -59,7 +58,7 @@ public final class JmhReader {
         return List.copyOf(results.get());
     }
 
-    private Optional<List<JmhResult>> readResults(final JsonParser json) throws IOException {
+    private Optional<List<JmhResult>> readResults(final JsonParser json) {
         if (json.nextToken() != JsonToken.START_ARRAY) {
             json.skipChildren();
             return Optional.empty();
@@ -79,7 +78,7 @@ public final class JmhReader {
         return Optional.of(results);
     }
 
-    private JmhResult readResult(final int index, final JsonParser json) throws IOException {
+    private JmhResult readResult(final int index, final JsonParser json) {
         budget.reserve(RESULT_BYTES);
         String benchmark = "";
         String mode = "";
@@ -92,7 +91,7 @@ public final class JmhReader {
         JmhMetric primary = null;
         final Map<String, JmhMetric> secondary = new HashMap<>();
         final Map<String, String> iterationSettings = new HashMap<>();
-        for (String field = firstField(json); field != null; field = json.nextFieldName()) {
+        for (String field = firstField(json); field != null; field = json.nextName()) {
             json.nextToken();
             switch (field) {
                 case "benchmark" -> benchmark = readText(json);
@@ -146,15 +145,15 @@ public final class JmhReader {
                 .collect(Collectors.joining(" "));
     }
 
-    private void readJvmOptions(final JsonParser json, final List<String> options) throws IOException {
+    private void readJvmOptions(final JsonParser json, final List<String> options) {
         forEachElement(json, () -> {
             budget.reserve(ARRAY_BYTES);
             options.add(readText(json));
         });
     }
 
-    private void readSecondaryMetrics(final JsonParser json, final Map<String, JmhMetric> metrics) throws IOException {
-        for (String label = firstField(json); label != null; label = json.nextFieldName()) {
+    private void readSecondaryMetrics(final JsonParser json, final Map<String, JmhMetric> metrics) {
+        for (String label = firstField(json); label != null; label = json.nextName()) {
             json.nextToken();
             budget.reserve(METRIC_BYTES + label.length());
             metrics.put(JmhResult.normalizeLabel(label), readMetric(json, false));
@@ -162,14 +161,14 @@ public final class JmhReader {
         AeronNakLabels.correct(metrics);
     }
 
-    private JmhMetric readMetric(final JsonParser json, final boolean isPrimary) throws IOException {
+    private JmhMetric readMetric(final JsonParser json, final boolean isPrimary) {
         double score = Double.NaN;
         double scoreError = Double.NaN;
         Map<String, Double> percentiles = Map.of();
         String unit = "";
         final List<ForkData> values = new ArrayList<>();
         final List<ForkData> histograms = new ArrayList<>();
-        for (String field = firstField(json); field != null; field = json.nextFieldName()) {
+        for (String field = firstField(json); field != null; field = json.nextName()) {
             json.nextToken();
             switch (field) {
                 case "score" -> score = readDouble(json);
@@ -187,9 +186,9 @@ public final class JmhReader {
         return new JmhMetric(score, scoreError, percentiles, unit, histograms.isEmpty() ? values : histograms);
     }
 
-    private Map<String, Double> readPercentiles(final JsonParser json) throws IOException {
+    private Map<String, Double> readPercentiles(final JsonParser json) {
         final Map<String, Double> percentiles = new HashMap<>();
-        for (String percent = firstField(json); percent != null; percent = json.nextFieldName()) {
+        for (String percent = firstField(json); percent != null; percent = json.nextName()) {
             json.nextToken();
             budget.reserve(ARRAY_BYTES + ELEMENT_BYTES + percent.length());
             percentiles.put(percent, readDouble(json));
@@ -197,20 +196,20 @@ public final class JmhReader {
         return percentiles;
     }
 
-    private ForkData readForkValues(final JsonParser json) throws IOException {
+    private ForkData readForkValues(final JsonParser json) {
         final List<Double> iterations = new ArrayList<>();
         forEachElement(json, () -> iterations.add(readDouble(json)));
         return ForkData.ofValues(iterations);
     }
 
-    private ForkData readForkSamples(final JsonParser json) throws IOException {
+    private ForkData readForkSamples(final JsonParser json) {
         final List<Samples> iterations = new ArrayList<>();
         forEachElement(json, () -> iterations.add(readSamples(json)));
         return ForkData.ofSamples(iterations);
     }
 
     /** Reads (value, count) pairs. The loop is inlined by hand, because a run has millions of them. */
-    private Samples readSamples(final JsonParser json) throws IOException {
+    private Samples readSamples(final JsonParser json) {
         budget.reserve(ARRAY_BYTES);
         final Samples.Builder samples = new Samples.Builder();
         long pairCount = 0;
@@ -245,9 +244,9 @@ public final class JmhReader {
     }
 
     /** Returns the first field name, or null if the value is an empty object or not an object. */
-    private static @Nullable String firstField(final JsonParser json) throws IOException {
+    private static @Nullable String firstField(final JsonParser json) {
         if (json.isExpectedStartObjectToken()) {
-            return json.nextFieldName();
+            return json.nextName();
         }
         json.skipChildren();
         return null;
@@ -256,11 +255,11 @@ public final class JmhReader {
     /** Consumes one complete array element. */
     @FunctionalInterface
     private interface ElementReader {
-        void read() throws IOException;
+        void read();
     }
 
     /** Reads each element of an array, and skips any other value. */
-    private void forEachElement(final JsonParser json, final ElementReader elementReader) throws IOException {
+    private void forEachElement(final JsonParser json, final ElementReader elementReader) {
         budget.reserve(ARRAY_BYTES);
         if (json.isExpectedStartArrayToken()) {
             while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -273,21 +272,23 @@ public final class JmhReader {
     }
 
     /** Returns a scalar as text, or an empty string for any other value. */
-    private String readText(final JsonParser json) throws IOException {
+    private String readText(final JsonParser json) {
         json.skipChildren();
-        budget.reserve(json.getTextLength());
-        return json.currentToken().isScalarValue() && json.currentToken() != JsonToken.VALUE_NULL ? json.getText() : "";
+        budget.reserve(json.getStringLength());
+        return json.currentToken().isScalarValue() && json.currentToken() != JsonToken.VALUE_NULL
+                ? json.getString()
+                : "";
     }
 
-    private static long readLong(final JsonParser json, final long defaultValue) throws IOException {
+    private static long readLong(final JsonParser json, final long defaultValue) {
         json.skipChildren();
         return json.getValueAsLong(defaultValue);
     }
 
-    private static double readDouble(final JsonParser json) throws IOException {
+    private static double readDouble(final JsonParser json) {
         return switch (json.currentToken()) {
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> json.getDoubleValue();
-            case VALUE_STRING -> JsonFile.parseNumber(json.getText());
+            case VALUE_STRING -> JsonFile.parseNumber(json.getString());
             default -> {
                 json.skipChildren();
                 yield Double.NaN;

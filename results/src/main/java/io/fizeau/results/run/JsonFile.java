@@ -1,17 +1,5 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.core.io.NumberInput;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.migration.RunMigration;
 import java.io.ByteArrayInputStream;
@@ -29,6 +17,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.io.NumberInput;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonParserDelegate;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.MissingNode;
 
 /** Reads JSON files and reports each failure as a one-line {@link ResultsException}. */
 final class JsonFile {
@@ -48,8 +51,10 @@ final class JsonFile {
                     .maxNameLength(1 << 10)
                     .maxStringLength(1 << 20)
                     .build())
-            .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
             .build();
+
+    private static final ObjectReader VALUE_READER =
+            Json.MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     /** The number of leading bytes of a file that are examined to explain a syntax error. */
     private static final int HEAD_BYTES = 8 << 10;
@@ -64,7 +69,7 @@ final class JsonFile {
     /** Consumes a whole document, starting before its first token. */
     @FunctionalInterface
     interface JsonContentReader<T> {
-        T read(JsonParser json) throws IOException;
+        T read(JsonParser json);
     }
 
     static JsonNode read(final RunFile file) {
@@ -72,13 +77,13 @@ final class JsonFile {
     }
 
     /** Reads a value as a tree, and charges each node to the budget before it is created. */
-    static JsonNode tree(final JsonParser json, final RunMemoryBudget budget) throws IOException {
-        final JsonNode tree = Json.MAPPER.readTree(new JsonParserDelegate(json) {
+    static JsonNode tree(final JsonParser json, final RunMemoryBudget budget) {
+        final JsonNode tree = VALUE_READER.readTree(new JsonParserDelegate(json) {
             @Override
-            public @Nullable JsonToken nextToken() throws IOException {
+            public @Nullable JsonToken nextToken() {
                 final JsonToken token = super.nextToken();
                 if (token != null && !token.isStructEnd()) {
-                    budget.reserve(token.isStructStart() ? CONTAINER_BYTES : TOKEN_BYTES + getTextLength());
+                    budget.reserve(token.isStructStart() ? CONTAINER_BYTES : TOKEN_BYTES + getStringLength());
                 }
                 return token;
             }
@@ -104,8 +109,8 @@ final class JsonFile {
             if (head.length < HEAD_BYTES && isBlank(head)) {
                 throw file.invalid("is empty");
             }
-            try (JsonParser json =
-                    PARSER_FACTORY.createParser(new SequenceInputStream(new ByteArrayInputStream(head), in))) {
+            try (JsonParser json = PARSER_FACTORY.createParser(
+                    ObjectReadContext.empty(), new SequenceInputStream(new ByteArrayInputStream(head), in))) {
                 final T value = reader.read(json);
                 if (json.nextToken() != null) {
                     throw file.invalid("contains more than one JSON document: the second starts in line "
@@ -115,18 +120,26 @@ final class JsonFile {
             }
         } catch (final NoSuchFileException e) {
             throw file.invalid("no such file", e);
-        } catch (final JsonEOFException e) {
+        } catch (final UnexpectedEndOfInputException e) {
             throw file.invalid("is truncated: the JSON ends unexpectedly in line " + lineNumber(e), e);
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonIOException e) {
+            throw unreadable(file, e.getCause());
+        } catch (final JacksonException e) {
             throw file.invalid(isText(head) ? syntaxMessage(head, e) : notTextMessage(file), e);
-        } catch (final CharConversionException e) {
-            throw file.invalid(notTextMessage(file), e);
         } catch (final IOException e) {
-            throw file.invalid("cannot be read (" + e.getClass().getSimpleName() + ")", e);
+            throw unreadable(file, e);
         }
     }
 
-    private static String syntaxMessage(final byte[] head, final JsonProcessingException e) {
+    private static ResultsException unreadable(final RunFile file, final IOException e) {
+        return file.invalid(
+                e instanceof CharConversionException
+                        ? notTextMessage(file)
+                        : "cannot be read (" + e.getClass().getSimpleName() + ")",
+                e);
+    }
+
+    private static String syntaxMessage(final byte[] head, final JacksonException e) {
         if (e instanceof StreamConstraintsException) {
             return "exceeds a limit: JSON may have " + MAX_DEPTH + " levels, names of 1 KiB and strings of 1 MiB";
         }
@@ -160,13 +173,13 @@ final class JsonFile {
                 .isError();
     }
 
-    private static int lineNumber(final JsonProcessingException e) {
+    private static int lineNumber(final JacksonException e) {
         return e.getLocation() == null ? 1 : e.getLocation().getLineNr();
     }
 
     /** Returns a scalar field as text, or an empty string if it is absent. */
     static String text(final JsonNode node, final String field) {
-        return node.path(field).asText("");
+        return node.path(field).asString("");
     }
 
     static int integer(final JsonNode node, final String field, final int defaultValue) {
@@ -187,9 +200,9 @@ final class JsonFile {
             return Double.NaN;
         }
         if (node.isNumber()) {
-            return node.doubleValue();
+            return node.asDouble(Double.NaN);
         }
-        return parseNumber(node.asText());
+        return parseNumber(node.asString(""));
     }
 
     /** Parses a number in quotes, such as NaN, +INF and -INF, which JMH writes. Any other text is NaN. */
@@ -202,7 +215,7 @@ final class JsonFile {
     }
 
     static List<String> texts(final JsonNode array) {
-        return array.valueStream().map(JsonNode::asText).toList();
+        return array.valueStream().map(element -> element.asString("")).toList();
     }
 
     /** Returns the fields of an object as text, in file order. Nested values are formatted as JSON. */
@@ -211,8 +224,8 @@ final class JsonFile {
         object.properties()
                 .forEach(e -> map.put(
                         e.getKey(),
-                        e.getValue().isValueNode()
-                                ? e.getValue().asText()
+                        e.getValue().isString()
+                                ? e.getValue().asString("")
                                 : e.getValue().toString()));
         return Collections.unmodifiableMap(map);
     }

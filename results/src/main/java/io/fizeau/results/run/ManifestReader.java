@@ -7,9 +7,6 @@ import static io.fizeau.results.run.JsonFile.text;
 import static io.fizeau.results.run.JsonFile.textMap;
 import static io.fizeau.results.run.JsonFile.texts;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.suite.DescriptorCatalog;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -24,6 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Converts {@code manifest.json} to a {@link Manifest}. Tolerates absent fields. */
 final class ManifestReader {
@@ -96,7 +96,7 @@ final class ManifestReader {
         return new RoundCounts(
                 integer(node, "planned", 0),
                 integer(node, "finished", 0),
-                node.path("seed").asLong());
+                node.path("seed").asLong(0));
     }
 
     private static SkippedTransport skipped(final JsonNode node) {
@@ -107,7 +107,7 @@ final class ManifestReader {
         final double threshold = number(node, "threshold");
         final JsonNode patterns = node.path("benchmarkThresholds");
         final Map<String, Double> byPattern = new LinkedHashMap<>();
-        patterns.fieldNames().forEachRemaining(pattern -> byPattern.put(pattern, number(patterns, pattern)));
+        patterns.propertyNames().forEach(pattern -> byPattern.put(pattern, number(patterns, pattern)));
         return new RunChecks(
                 texts(node.path("metrics")),
                 new Thresholds(Double.isNaN(threshold) ? 0 : threshold, byPattern),
@@ -187,7 +187,7 @@ final class ManifestReader {
             }
             try {
                 suites.add(Json.MAPPER.treeToValue(node, SuiteDescriptor.class));
-            } catch (final JsonProcessingException e) {
+            } catch (final JacksonException e) {
                 files.ignored().add("suite '" + text(node, "label") + "'", "invalid definition");
             }
         }

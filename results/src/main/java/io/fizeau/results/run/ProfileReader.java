@@ -1,6 +1,5 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.document.Phrases;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the profiles of an untrusted run, within its memory budget. A damaged file affects only its own fork. Not

@@ -1,9 +1,5 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Merges the parts of a run in memory. A part holds the results of one job of Slurm or of a CI matrix, and is stored in
@@ -62,7 +62,7 @@ public final class RunParts {
         }
         this.files = files;
         this.job = JsonFile.read(files.file(JOB));
-        this.plannedCount = job.path(PARTS).asInt();
+        this.plannedCount = job.path(PARTS).asInt(0);
         if (plannedCount < 1) {
             throw files.file(JOB).invalid("is damaged: \"parts\" must be a positive number");
         }
@@ -123,7 +123,7 @@ public final class RunParts {
     /** Returns the number of complete parts. */
     public int completeCount() {
         return (int) startedParts.stream()
-                .filter(part -> part.manifest().path("complete").asBoolean() && part.number() < plannedCount)
+                .filter(part -> part.manifest().path("complete").asBoolean(false) && part.number() < plannedCount)
                 .map(Part::number)
                 .distinct()
                 .count();
@@ -178,9 +178,9 @@ public final class RunParts {
         int planned = 0;
         int finished = 0;
         for (final JsonNode manifest : manifests) {
-            final int partPlanned = manifest.path(ROUNDS).path("planned").asInt();
+            final int partPlanned = manifest.path(ROUNDS).path("planned").asInt(0);
             planned = isDivided ? Math.max(planned, partPlanned) : planned + partPlanned;
-            finished += manifest.path(ROUNDS).path("finished").asInt();
+            finished += manifest.path(ROUNDS).path("finished").asInt(0);
         }
         return shallowCopy(manifests.get(0).path(ROUNDS))
                 .put("planned", planned)
@@ -287,7 +287,7 @@ public final class RunParts {
     }
 
     private static Stream<String> fieldValues(final List<JsonNode> manifests, final String name) {
-        return manifests.stream().map(manifest -> manifest.path(name).asText());
+        return manifests.stream().map(manifest -> manifest.path(name).asString(""));
     }
 
     /** Appends the forks of a part and returns the first round of the next part. */
@@ -296,8 +296,8 @@ public final class RunParts {
         int nextRound = firstRound;
         for (final JsonNode partFork : manifest.path(FORKS)) {
             final ObjectNode fork = shallowCopy(partFork);
-            final int round = firstRound + fork.path(ROUND).asInt();
-            final String file = fork.path("file").asText();
+            final int round = firstRound + fork.path(ROUND).asInt(0);
+            final String file = fork.path("file").asString("");
             fork.put(INDEX, forks.size());
             fork.put(ROUND, round);
             fork.put("file", file.isEmpty() ? "" : part.directory() + file);
@@ -307,8 +307,8 @@ public final class RunParts {
                             .put(Notes.PART.name(), part.number())
                             .put(
                                     Notes.PART_HOST.name(),
-                                    manifest.path("host").path("hostName").asText()));
-            if (isDivided && !manifest.path("complete").asBoolean()) {
+                                    manifest.path("host").path("hostName").asString("")));
+            if (isDivided && !manifest.path("complete").asBoolean(false)) {
                 final ArrayNode findings = fork.putArray("findings").add(Json.MAPPER.<JsonNode>valueToTree(UNFINISHED));
                 partFork.path("findings").forEach(findings::add);
             }

@@ -1,6 +1,5 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.migration.RunMigration;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads a run folder, a packed run or a JMH JSON file, tolerating partial data. A fork with a missing or corrupt file

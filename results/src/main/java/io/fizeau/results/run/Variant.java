@@ -1,10 +1,10 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * One configuration under comparison, as the manifest describes it.

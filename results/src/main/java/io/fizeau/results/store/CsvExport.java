@@ -1,6 +1,5 @@
 package io.fizeau.results.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.document.OutputFile;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Exports the tables of the given runs as CSV, replacing any previous export. */
 public final class CsvExport {

@@ -1,7 +1,5 @@
 package io.fizeau.results.store;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Grid;
@@ -12,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The output formats of a query result. */
 public enum QueryFormat {

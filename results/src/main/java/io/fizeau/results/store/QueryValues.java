@@ -1,8 +1,5 @@
 package io.fizeau.results.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.document.Csv;
 import io.fizeau.results.document.Json;
 import java.math.BigDecimal;
@@ -10,6 +7,9 @@ import java.math.MathContext;
 import java.sql.Timestamp;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats SQL values for JSON, CSV and the terminal. Stateless. */
 final class QueryValues {
@@ -32,7 +32,7 @@ final class QueryValues {
         }
         return value instanceof Number || value instanceof Boolean
                 ? Json.MAPPER.valueToTree(value)
-                : nodes.textNode(text(value));
+                : nodes.stringNode(text(value));
     }
 
     /** Formats a value losslessly for CSV; SQL NULL becomes an empty string. */

@@ -1,7 +1,5 @@
 package io.fizeau.results.store;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.document.OutputFile;
 import io.fizeau.results.migration.StoreMigration;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The catalog of a store, {@code store.json}: its Parquet files and the runs in them. Unlisted files are leftovers of
@@ -42,12 +42,12 @@ record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredR
         }
         try {
             final JsonNode root = Json.MAPPER.readTree(Files.readAllBytes(file));
-            final String schema = root.path("schema").asText();
+            final String schema = root.path("schema").asString("");
             if (!schema.equals(StoreTable.SCHEMA) && StoreMigration.from(schema).isEmpty()) {
                 throw new ResultsException(file + ": " + ResultsException.unknownSchema(schema, StoreTable.SCHEMA));
             }
             return Optional.of(Json.MAPPER.treeToValue(root, StoreCatalog.class));
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonException e) {
             throw new ResultsException(
                     file + ": is not JSON, or is truncated: restore it, or export to a new directory with --out");
         } catch (final IOException e) {

@@ -1,7 +1,5 @@
 package io.fizeau.results.store;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ResultsException;
 import java.nio.file.Files;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Read-only SQL over the Parquet files of a store, with one view per {@link StoreTable}. Only a SELECT is allowed, and
@@ -71,19 +71,19 @@ public final class StoreQuery {
             try (ResultSet result = statement.executeQuery()) {
                 result.next();
                 final JsonNode parsed = Json.MAPPER.readTree(result.getString(1));
-                if (parsed.path("error_type").asText().equals("not implemented")) {
+                if (parsed.path("error_type").asString("").equals("not implemented")) {
                     throw new ResultsException("only a single SELECT statement is allowed");
                 }
-                if (parsed.path("error").asBoolean()) {
+                if (parsed.path("error").asBoolean(false)) {
                     throw new ResultsException(
-                            "Parser Error: " + parsed.path("error_message").asText());
+                            "Parser Error: " + parsed.path("error_message").asString(""));
                 }
                 if (parsed.path("statements").size() != 1) {
                     throw new ResultsException("only a single SELECT statement is allowed; found "
                             + parsed.path("statements").size());
                 }
             }
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonException e) {
             throw new IllegalStateException("DuckDB returned invalid JSON", e);
         }
     }

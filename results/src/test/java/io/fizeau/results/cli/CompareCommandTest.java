@@ -2,8 +2,6 @@ package io.fizeau.results.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.generate.RunGenerator;
 import java.io.IOException;
@@ -17,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class CompareCommandTest {
     @TempDir
@@ -364,9 +364,9 @@ class CompareCommandTest {
     void shouldWriteNullForMissingValuesInJson() throws IOException {
         execute("compare", List.of(run("a", 1, 1), run("b", 2, 1)), "--format", "json");
         final JsonNode root = new ObjectMapper().readTree(out.toString());
-        assertThat(root.path("schema").asText()).isEqualTo("fizeau.comparison/3");
+        assertThat(root.path("schema").asString()).isEqualTo("fizeau.comparison/3");
         final JsonNode line = root.path("records").path(root.path("records").size() - 1);
-        assertThat(line.path("verdict").asText()).isEqualTo("RUN_CONFOUNDED");
+        assertThat(line.path("verdict").asString()).isEqualTo("RUN_CONFOUNDED");
         assertThat(line.path("ratio").isNumber()).isTrue();
         assertThat(line.get("p").isNull()).isTrue();
     }

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.StoredRuns;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
@@ -43,6 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the behaviour that every suite derives from its descriptor. New suites are covered automatically. */
 @Tag("ci")
@@ -238,11 +238,11 @@ class EverySuiteTest {
                 .split(",", -1));
         List<String> primary = new ArrayList<>();
         for (JsonNode record : new ObjectMapper().readTree(outcome.out()).path("records")) {
-            assertThat(record.fieldNames()).toIterable().containsExactlyInAnyOrderElementsOf(header);
+            assertThat(record.propertyNames()).containsExactlyInAnyOrderElementsOf(header);
             if (record.path("primary").asBoolean()
-                    && record.path("variant").asText().equals("new")) {
-                primary.add(record.path("metric").asText());
-                assertThat(record.path("baseline").asText()).isEqualTo("old");
+                    && record.path("variant").asString().equals("new")) {
+                primary.add(record.path("metric").asString());
+                assertThat(record.path("baseline").asString()).isEqualTo("old");
                 assertThat(record.path("ratio").asDouble())
                         .isCloseTo(
                                 record.path("value").asDouble()
@@ -359,7 +359,8 @@ class EverySuiteTest {
         run.rounds(9).row(suite, Map.of("variant", "old"), metric -> calls[0]++ % 5 == 0 ? 8 : 1);
         run.rounds(8).row(suite, Map.of("variant", "new"), metric -> calls[0]++ % 7 == 0 ? 9 : 2);
         // One failed fork leaves the row valid.
-        ObjectNode failed = run.folder().manifest().withArray("forks").get(9).deepCopy();
+        ObjectNode failed =
+                run.folder().manifest().withArray("forks").get(9).deepCopy().asObject();
         run.folder().manifest().withArray("forks").add(failed.put("round", 8).put("status", "FAILED"));
 
         assertThat(checkRatios(run.write())).isEqualTo(1);

@@ -2,7 +2,6 @@ package io.fizeau.results.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.document.Json;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.node.ObjectNode;
 
 class JvmReportingTest {
     private static final String C1 = "-XX:TieredStopAtLevel=1";
@@ -148,8 +148,8 @@ class JvmReportingTest {
                 .required("differences")
                 .valueStream()
                 .map(each ->
-                        each.path("field").asText() + ": " + each.path("base").asText() + " -> "
-                                + each.path("candidate").asText())
+                        each.path("field").asString() + ": " + each.path("base").asString() + " -> "
+                                + each.path("candidate").asString())
                 .toList();
     }
 

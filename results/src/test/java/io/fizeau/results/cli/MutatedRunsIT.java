@@ -4,9 +4,6 @@ import static io.fizeau.results.cli.RunCommands.execute;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.StoredRuns;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,6 +22,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Seeded mutations of the reference runs. {@code -Dfizeau.mutations=N} tests the seeds below N. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -166,7 +166,7 @@ class MutatedRunsIT {
             if (object.get("secondaryMetrics") instanceof ObjectNode metrics && !metrics.isEmpty()) {
                 metrics.set(
                         pick(TEXTS.subList(0, TEXTS.size() - 1), random),
-                        metrics.elements().next());
+                        metrics.iterator().next());
             }
         } else if (node instanceof ArrayNode array) {
             for (int i = 0; i < array.size(); i++) {
@@ -181,7 +181,7 @@ class MutatedRunsIT {
     private static JsonNode value(Random random) throws IOException {
         return random.nextBoolean()
                 ? RunContent.JSON.readTree(pick(VALUES, random))
-                : RunContent.JSON.getNodeFactory().textNode(pick(TEXTS, random));
+                : RunContent.JSON.getNodeFactory().stringNode(pick(TEXTS, random));
     }
 
     /** Mutates below the compression, whose checksum would reject nearly every change. */

@@ -3,8 +3,6 @@ package io.fizeau.results.cli;
 import static io.fizeau.results.cli.RunCommands.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunResults;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class RegressionGateTest {
     private static final RunChecks GATE = new RunChecks(List.of(), 0, true, false);

@@ -2,10 +2,6 @@ package io.fizeau.results.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.run.RunFile;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
@@ -32,6 +28,10 @@ import java.util.stream.Collectors;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The files of a run in memory, to be modified and written as a folder or ZIP file. */
 record RunContent(Map<String, byte[]> files) {
@@ -49,7 +49,7 @@ record RunContent(Map<String, byte[]> files) {
         List<List<JsonNode>> rows = new ArrayList<>(manifest.path("forks")
                 .valueStream()
                 .collect(Collectors.groupingBy(
-                        fork -> fork.path("benchmark").asText() + fork.path("params"),
+                        fork -> fork.path("benchmark").asString() + fork.path("params"),
                         TreeMap::new,
                         Collectors.toList()))
                 .values());
@@ -57,11 +57,11 @@ record RunContent(Map<String, byte[]> files) {
         List<JsonNode> forks =
                 rows.stream().limit(2).flatMap(row -> row.stream().limit(3)).toList();
         manifest.putArray("forks").addAll(forks);
-        Instant endedAt = Instant.parse(manifest.path("endedAt").asText());
+        Instant endedAt = Instant.parse(manifest.path("endedAt").asString());
         manifest.put("endedAt", endedAt.plusSeconds(runIndex).toString());
         RunContent content = new RunContent(new TreeMap<>()).with(MANIFEST, manifest);
         for (JsonNode fork : forks) {
-            String name = fork.path("file").asText();
+            String name = fork.path("file").asString();
             content.files.put(name, source.file(name).readAllBytes());
             for (RunFile log : source.list(name.replace("jmh/", "histograms/").replace(".json", "-"))) {
                 content.files.put(log.name(), log.readAllBytes());

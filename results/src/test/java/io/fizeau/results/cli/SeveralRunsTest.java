@@ -4,9 +4,6 @@ import static io.fizeau.results.cli.RunCommands.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.StoredRuns;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
@@ -32,6 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the runs side by side. {@link CompareCommandTest} has the verdicts between sides. */
 class SeveralRunsTest {
@@ -64,7 +64,7 @@ class SeveralRunsTest {
         return JSON.readTree(json)
                 .path("records")
                 .valueStream()
-                .filter(record -> record.path("kind").asText().equals(kind))
+                .filter(record -> record.path("kind").asString().equals(kind))
                 .toList();
     }
 
@@ -142,7 +142,7 @@ class SeveralRunsTest {
         assertThat(records("between", odd, "epyc=" + temp.resolve("new")))
                 .isNotEmpty()
                 .allSatisfy(record -> assertThat(Stream.of("side", "run", "baseline")
-                                .map(name -> record.path(name).asText()))
+                                .map(name -> record.path(name).asString()))
                         .containsExactly("epyc", "epyc 1; epyc 2", "size:32"));
         assertThat(execute("compare", odd, "epyc=").errors())
                 .singleElement()
@@ -293,16 +293,16 @@ class SeveralRunsTest {
                 .toList();
 
         assertThat(records)
-                .filteredOn(record -> record.path("kind").asText().equals("between"))
+                .filteredOn(record -> record.path("kind").asString().equals("between"))
                 .isNotEmpty()
                 .allMatch(record -> Stream.of("ratio_low", "p", "rank_p", "detectable")
                         .allMatch(name -> record.get(name).isNull()));
         List<JsonNode> own = records.stream()
-                .filter(record -> record.path("run").asText().equals("a"))
+                .filter(record -> record.path("run").asString().equals("a"))
                 .toList();
         assertThat(own)
                 .filteredOn(record -> record.path("lead").asBoolean()
-                        && !record.path("benchmark").asText().isEmpty())
+                        && !record.path("benchmark").asString().isEmpty())
                 .hasSameSizeAs(run.rows());
         if (run.manifest().sweep().isEmpty()) {
             assertThat(JSON.readTree(OutputFormat.JSON.render(RunTable.of(run), false))

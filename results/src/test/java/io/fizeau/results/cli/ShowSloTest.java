@@ -2,8 +2,6 @@ package io.fizeau.results.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.cli.RunCommands.CliOutcome;
 import io.fizeau.results.run.ForkFinding;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests {@code show --slo} and {@code --needs}. */
 class ShowSloTest {
@@ -241,9 +241,9 @@ class ShowSloTest {
     private void assertOnlyRow(final int status, final String verdict, final String reason) throws IOException {
         final CliOutcome outcome = show(LIMIT, "--format=json");
         final JsonNode json = new ObjectMapper().readTree(outcome.out());
-        assertThat(json.at("/records/0/reason").asText()).isEqualTo(reason);
-        assertThat(json.at("/records/0/verdict").asText()).isEqualTo(verdict);
-        assertThat(json.at("/verdict").asText()).isEqualTo(verdict);
+        assertThat(json.at("/records/0/reason").asString()).isEqualTo(reason);
+        assertThat(json.at("/records/0/verdict").asString()).isEqualTo(verdict);
+        assertThat(json.at("/verdict").asString()).isEqualTo(verdict);
         assertThat(outcome.status()).isEqualTo(status);
     }
 

@@ -3,7 +3,6 @@ package io.fizeau.results.cli;
 import static io.fizeau.results.cli.RunCommands.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.HistogramLogFixture;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.run.DisturbanceKind;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** What a result says about open loops that send one message per millisecond for 10 s, and pause in every second. */
 class TailCauseTest {

@@ -1,8 +1,5 @@
 package io.fizeau.results.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -21,6 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A headless Chromium with one page, driven by the DevTools protocol over a WebSocket. Every call has a timeout.
@@ -76,10 +76,10 @@ final class Chromium implements AutoCloseable {
             final Chromium chromium = new Chromium(process, url);
             final String target = chromium.call("Target.createTarget", Map.of("url", "about:blank"))
                     .path("targetId")
-                    .asText();
+                    .asString();
             chromium.session = chromium.call("Target.attachToTarget", Map.of("targetId", target, "flatten", true))
                     .path("sessionId")
-                    .asText();
+                    .asString();
             for (final String domain : List.of("Page", "Runtime", "Log", "Network")) {
                 chromium.call(domain + ".enable", Map.of());
             }
@@ -153,7 +153,7 @@ final class Chromium implements AutoCloseable {
     /** Returns all events of a DevTools method received so far. */
     List<JsonNode> events(final String method) {
         return events.stream()
-                .filter(event -> event.path("method").asText().equals(method))
+                .filter(event -> event.path("method").asString().equals(method))
                 .toList();
     }
 

@@ -2,8 +2,6 @@ package io.fizeau.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RowKey;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class FlameGraphSectionTest {
     private static final Path FIXTURE = Path.of("src/test/resources/runs/20260102T030405Z-fixture");

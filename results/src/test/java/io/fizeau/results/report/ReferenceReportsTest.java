@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** Checks the report of every reference run, so that a suite is covered as soon as it has one. */
 @Tag("ci")
@@ -218,8 +218,8 @@ class ReferenceReportsTest {
                 RunReportTest.charts(RunReport.of(evaluation, "test").html())) {
             final List<String> chartColours = new ArrayList<>();
             for (final JsonNode line : chart.path("lines")) {
-                final String name = line.path("name").asText().replace(" (INVALID)", "");
-                final String colour = line.path("colour").asText();
+                final String name = line.path("name").asString().replace(" (INVALID)", "");
+                final String colour = line.path("colour").asString();
                 if (names.contains(name)) {
                     assertThat(colours.computeIfAbsent(name, key -> colour))
                             .as(name)

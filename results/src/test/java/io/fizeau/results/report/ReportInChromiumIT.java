@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.Comparisons;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.ForkEntry;
@@ -30,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the reports in a real browser. Skipped if Chromium is not installed. */
 @Timeout(300)
@@ -94,14 +94,14 @@ class ReportInChromiumIT {
         assertThat(chromium.events("Network.requestWillBeSent").stream()
                         .skip(before)
                         .map(event ->
-                                event.path("params").path("request").path("url").asText()))
+                                event.path("params").path("request").path("url").asString()))
                 .containsOnly(opened.toUri().toString());
         assertThat(chromium.events("Runtime.exceptionThrown")).isEmpty();
         assertThat(chromium.events("Runtime.consoleAPICalled")).isEmpty();
         assertThat(chromium.events("Log.entryAdded")).isEmpty();
         assertThat(chromium.eval("document.querySelectorAll('img').length").asInt())
                 .isZero();
-        assertThat(chromium.eval("document.title").asText()).isNotEqualTo("broken");
+        assertThat(chromium.eval("document.title").asString()).isNotEqualTo("broken");
     }
 
     /** Also writes the top of each page to target/screenshots, for a look after a change of the report. */
@@ -124,7 +124,7 @@ class ReportInChromiumIT {
                 Base64.getDecoder()
                         .decode(chromium.call("Page.captureScreenshot", Map.of())
                                 .path("data")
-                                .asText()));
+                                .asString()));
 
         setViewport(390, 800);
         assertThat(chromium.eval(CLIPPED_LABELS)).isEmpty();
@@ -157,7 +157,7 @@ class ReportInChromiumIT {
     }
 
     private static double luminance(final JsonNode rgb) {
-        final double[] linear = Stream.of(rgb.asText().split("\\D+", -1))
+        final double[] linear = Stream.of(rgb.asString().split("\\D+", -1))
                 .skip(1)
                 .limit(3)
                 .mapToDouble(channel -> Math.pow((Integer.parseInt(channel) / 255.0 + 0.055) / 1.055, 2.4))
@@ -176,13 +176,13 @@ class ReportInChromiumIT {
                 RunReport.of(RunEvaluation.of(run), "test").html()));
         final String visible =
                 "fizeau.plots.filter(plot => plot.u.root.offsetWidth > 0).map(plot => plot.chart.y.label)";
-        assertThat(chromium.eval(visible)).extracting(JsonNode::asText).containsExactly("time per operation");
+        assertThat(chromium.eval(visible)).extracting(JsonNode::asString).containsExactly("time per operation");
 
         chromium.eval(
                 "(select => { select.selectedIndex = 1; select.dispatchEvent(new Event('change', {bubbles: true})); })"
                         + "(document.querySelector('select'))");
 
-        assertThat(chromium.eval(visible)).extracting(JsonNode::asText).containsExactly("allocation");
+        assertThat(chromium.eval(visible)).extracting(JsonNode::asString).containsExactly("allocation");
     }
 
     @ParameterizedTest
@@ -197,7 +197,7 @@ class ReportInChromiumIT {
         chromium.await("(c => new Uint32Array(c.getContext('2d').getImageData(0, 0, c.width, c.height).data.buffer)"
                 + ".some(v => (v & 0xff) > 200 && (v >> 16 & 0xff) < 10))(document.querySelector('canvas'))");
         assertThat(chromium.eval("[...document.querySelectorAll('.legend button')].map(b => b.textContent)"))
-                .extracting(JsonNode::asText)
+                .extracting(JsonNode::asString)
                 .containsExactly("other");
     }
 
@@ -210,7 +210,7 @@ class ReportInChromiumIT {
         for (final JsonNode square : squares) {
             indexes.add(square.get(0).asInt(-1));
             assertThat(square.get(1).doubleValue()).isPositive();
-            assertThat(square.get(2).asText()).startsWith("rgb(");
+            assertThat(square.get(2).asString()).startsWith("rgb(");
         }
         assertThat(indexes)
                 .containsExactlyInAnyOrderElementsOf(RunReader.read(temp.resolve("run")).manifest().forks().stream()
@@ -225,7 +225,7 @@ class ReportInChromiumIT {
                 "(() => { const b = document.querySelector('#percentiles figure')"
                         + ".querySelectorAll('.legend button')[1]; b.scrollIntoView({block: 'center'});"
                         + " const r = b.getBoundingClientRect(); return [r.x + r.width / 2, r.y + r.height / 2, b.textContent]; })()");
-        assertThat(button.get(2).asText()).startsWith("aeron-udp");
+        assertThat(button.get(2).asString()).startsWith("aeron-udp");
         assertThat(chromium.eval(shown)).isNotEmpty().allMatch(JsonNode::asBoolean);
 
         click(button.get(0).asDouble(), button.get(1).asDouble());
@@ -247,7 +247,7 @@ class ReportInChromiumIT {
 
         chromium.await("document.querySelector('#percentiles .legend .at').textContent === 'percentile 99 %'");
         assertThat(chromium.eval("document.querySelector('#percentiles .legend output').textContent")
-                        .asText())
+                        .asString())
                 .matches("[\\d.]+ us \\([\\d.]+ us - [\\d.]+ us\\), 1200 beyond");
 
         chromium.eval("document.querySelector('#percentiles .plot').focus()");
@@ -264,10 +264,10 @@ class ReportInChromiumIT {
 
         final JsonNode rows = chromium.eval("[...document.querySelector('#percentiles figure details table').rows]"
                 + ".map(row => [...row.cells].map(cell => cell.textContent))");
-        assertThat(rows.get(0)).extracting(JsonNode::asText).containsExactly("percentile", "tcp-nio", "aeron-udp");
+        assertThat(rows.get(0)).extracting(JsonNode::asString).containsExactly("percentile", "tcp-nio", "aeron-udp");
         assertThat(rows).anySatisfy(row -> {
-            assertThat(row.get(0).asText()).isEqualTo("99 %");
-            assertThat(row.get(1).asText()).matches("[\\d.]+ us \\([\\d.]+ us - [\\d.]+ us\\), 1200 beyond");
+            assertThat(row.get(0).asString()).isEqualTo("99 %");
+            assertThat(row.get(1).asString()).matches("[\\d.]+ us \\([\\d.]+ us - [\\d.]+ us\\), 1200 beyond");
         });
     }
 
@@ -278,7 +278,7 @@ class ReportInChromiumIT {
 
         // The largest of a row's 120,000 samples lies just beyond the last tick.
         assertThat(ticks)
-                .extracting(tick -> tick.get(0).asText())
+                .extracting(tick -> tick.get(0).asString())
                 .containsExactly("0 %", "50 %", "90 %", "99 %", "99.9 %", "99.99 %", "99.999 %");
         final double decade =
                 ticks.get(3).get(1).asDouble() - ticks.get(2).get(1).asDouble();
@@ -306,13 +306,13 @@ class ReportInChromiumIT {
     @Test
     void shouldFollowSystemDarkMode() throws Exception {
         final String background = "getComputedStyle(document.documentElement).backgroundColor";
-        assertThat(chromium.eval(background).asText()).isEqualTo("rgb(255, 255, 255)");
+        assertThat(chromium.eval(background).asString()).isEqualTo("rgb(255, 255, 255)");
 
         chromium.call(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
 
-        assertThat(chromium.eval(background).asText()).isEqualTo("rgb(22, 24, 27)");
+        assertThat(chromium.eval(background).asString()).isEqualTo("rgb(22, 24, 27)");
     }
 
     @Test
@@ -323,7 +323,7 @@ class ReportInChromiumIT {
         final byte[] pdf = Base64.getDecoder()
                 .decode(chromium.call("Page.printToPDF", Map.of("printBackground", true))
                         .path("data")
-                        .asText());
+                        .asString());
 
         assertThat(new String(pdf, 0, 5, StandardCharsets.US_ASCII)).isEqualTo("%PDF-");
         chromium.eval("dispatchEvent(new Event('beforeprint'))");
@@ -334,7 +334,7 @@ class ReportInChromiumIT {
                 "Emulation.setEmulatedMedia",
                 Map.of("media", "print", "features", List.of(Map.of("name", "prefers-color-scheme", "value", "dark"))));
         assertThat(chromium.eval("getComputedStyle(document.documentElement).backgroundColor")
-                        .asText())
+                        .asString())
                 .isEqualTo("rgb(255, 255, 255)");
     }
 

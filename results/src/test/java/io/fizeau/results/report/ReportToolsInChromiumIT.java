@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.RunReader;
 import java.awt.image.BufferedImage;
@@ -27,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Zooms, saves and reads the reports of stored runs in a real browser. Skipped if Chromium is not installed. */
 @Timeout(300)
@@ -110,8 +110,8 @@ class ReportToolsInChromiumIT {
         final JsonNode link = chromium.eval("new Promise(done => { HTMLAnchorElement.prototype.click = function () {"
                 + " done([this.download, this.href]); }; document.querySelector('" + section + " .save').click(); })");
 
-        assertThat(link.get(0).asText()).startsWith("open-loop-1024-b").endsWith(".png");
-        final byte[] png = Base64.getDecoder().decode(link.get(1).asText().replaceFirst(".*,", ""));
+        assertThat(link.get(0).asString()).startsWith("open-loop-1024-b").endsWith(".png");
+        final byte[] png = Base64.getDecoder().decode(link.get(1).asString().replaceFirst(".*,", ""));
         Files.write(
                 Files.createDirectories(Path.of("target/screenshots"))
                         .resolve("saved-" + section.substring(1) + width + ".png"),
@@ -158,7 +158,7 @@ class ReportToolsInChromiumIT {
         chromium.eval("document.querySelectorAll('figure details').forEach(each => { each.open = true; })");
         chromium.await("document.querySelector('#percentiles td')");
 
-        assertThat(chromium.eval("document.body.innerText").asText())
+        assertThat(chromium.eval("document.body.innerText").asString())
                 .contains("45.25k")
                 .doesNotContain("45.2k", "45.3k")
                 .doesNotContainPattern("99\\.9*[0-8]\\d{3,} %");

@@ -2,8 +2,6 @@ package io.fizeau.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.results.Comparisons;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.compare.RunEvaluation;
@@ -23,6 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class RunReportTest {
     private static final int MAX_BYTES = 500_000;
@@ -102,8 +102,8 @@ class RunReportTest {
                 .path("lines");
 
         assertThat(lines.size()).isEqualTo(2);
-        assertThat(lines.get(0).path("name").asText()).isEqualTo("tcp-nio");
-        assertThat(lines.get(0).path("colour").asText()).isEqualTo("#0072B2");
+        assertThat(lines.get(0).path("name").asString()).isEqualTo("tcp-nio");
+        assertThat(lines.get(0).path("colour").asString()).isEqualTo("#0072B2");
         JsonNode last = lines.get(0).path("marks").get(0);
         for (final JsonNode mark : lines.get(0).path("marks")) {
             last = mark;
@@ -113,7 +113,7 @@ class RunReportTest {
                     .isLessThanOrEqualTo(mark.get(3).doubleValue());
         }
         assertThat(last.get(0).doubleValue()).isEqualTo(100 - 100.0 / 120_001);
-        assertThat(last.get(5).asText()).isEqualTo("max");
+        assertThat(last.get(5).asString()).isEqualTo("max");
         assertThat(lines.get(0).path("marks").toString()).containsPattern("\\[99.99,[^\\]]*,1,\"12 beyond\"]");
     }
 
@@ -126,7 +126,7 @@ class RunReportTest {
 
         assertThat(html).contains("<tr class=\"bad\"><td class=\"l\">tcp-nio</td>");
         final JsonNode line = percentileChart(html).path("lines").get(0);
-        assertThat(line.path("name").asText()).isEqualTo("tcp-nio (INVALID)");
+        assertThat(line.path("name").asString()).isEqualTo("tcp-nio (INVALID)");
         assertThat(line.path("marks").get(0).get(4).asInt()).isZero();
     }
 
@@ -145,7 +145,7 @@ class RunReportTest {
         assertThat(html).doesNotContain("<img").contains("x&lt;/script&gt;&lt;img");
         assertThat(count(html, "<script")).isEqualTo(3);
         assertThat(count(html, "</script")).isEqualTo(3);
-        assertThat(percentileChart(html).path("lines").get(1).path("name").asText())
+        assertThat(percentileChart(html).path("lines").get(1).path("name").asString())
                 .startsWith(ReportFixture.XSS_PAYLOAD + "@script@");
     }
 
@@ -186,8 +186,8 @@ class RunReportTest {
         assertThat(titles(html))
                 .containsExactly("Verdicts", "Runs side by side", "Percentiles", "Details", "Manifests");
         final JsonNode lines = percentileChart(html).path("lines");
-        assertThat(lines.get(0).path("name").asText()).endsWith(", base");
-        assertThat(lines.get(1).path("name").asText()).endsWith(", candidate");
+        assertThat(lines.get(0).path("name").asString()).endsWith(", base");
+        assertThat(lines.get(1).path("name").asString()).endsWith(", candidate");
         assertThat(lines.get(1).path("colour")).isEqualTo(lines.get(0).path("colour"));
         assertThat(lines.get(1).path("style")).isNotEqualTo(lines.get(0).path("style"));
         assertThat(html)
@@ -219,7 +219,7 @@ class RunReportTest {
     private static JsonNode percentileChart(final String html) throws IOException {
         return charts(html)
                 .valueStream()
-                .filter(chart -> chart.path("x").path("scale").asText().equals("percentile"))
+                .filter(chart -> chart.path("x").path("scale").asString().equals("percentile"))
                 .findFirst()
                 .orElseThrow();
     }

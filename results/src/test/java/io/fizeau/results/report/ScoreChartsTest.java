@@ -3,7 +3,6 @@ package io.fizeau.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.run.Run;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 class ScoreChartsTest {
     @TempDir

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.StoredSuites;
 import io.fizeau.results.SuiteRunBuilder;
 import io.fizeau.results.compare.RunEvaluation;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class SuiteChartsTest {
     private static final SuiteDescriptor BALANCING =
@@ -112,7 +112,7 @@ class SuiteChartsTest {
     @Test
     void shouldTellApartTheLinesOfRowsThatAreAllAvailable() {
         assertThat(reference("partitions").get(0).toJson().path("lines"))
-                .filteredOn(line -> line.path("kind").asText().equals("measured"))
+                .filteredOn(line -> line.path("kind").asString().equals("measured"))
                 .extracting(line -> line.path("style").asInt())
                 .containsExactly(0, 1, 2, 3);
     }
@@ -153,7 +153,7 @@ class SuiteChartsTest {
     private static ArrayNode storedCharts(ObjectNode manifest) {
         return (ArrayNode) manifest.path("suites")
                 .valueStream()
-                .filter(suite -> suite.path("label").asText().equals("balancing"))
+                .filter(suite -> suite.path("label").asString().equals("balancing"))
                 .findFirst()
                 .orElseThrow()
                 .path("charts");

@@ -2,8 +2,6 @@ package io.fizeau.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.Comparisons;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.RunResults;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The report answers the question of a run first, and in the words of the terminal. */
 class TerminalAgreementTest {
@@ -63,7 +63,7 @@ class TerminalAgreementTest {
                         "Did after regress against before?</h1>",
                         comparison.gate().lines().get(0),
                         "<table");
-        assertThat(RunReportTest.charts(html).findValuesAsText("colour"))
+        assertThat(RunReportTest.charts(html).findValuesAsString("colour"))
                 .hasSize(2)
                 .doesNotHaveDuplicates();
     }
@@ -150,7 +150,7 @@ class TerminalAgreementTest {
                         "{\"score\": 1000, \"scoreUnit\": \"ops/s\", \"rawData\": [[1000]]}",
                         "{\"process:cpu.norm\": {\"score\": 700, \"scoreUnit\": \"ns/op\", \"rawData\": [[700]]},"
                                 + " \"response\": {\"score\": 9000, \"scoreUnit\": \"ns\", \"rawData\": [[9000]]}}");
-        ObjectNode params = builder.manifest().at("/forks/0/params").deepCopy();
+        ObjectNode params = builder.manifest().at("/forks/0/params").deepCopy().asObject();
         builder.manifest()
                 .putObject("sweep")
                 .putArray("brackets")

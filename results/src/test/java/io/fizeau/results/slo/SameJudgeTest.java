@@ -2,7 +2,6 @@ package io.fizeau.results.slo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.run.Row;
@@ -18,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Gives the same recorded forks to {@code show --slo}, and one at a time to the judge as the steps of a sweep do. */
 class SameJudgeTest {
@@ -55,7 +55,8 @@ class SameJudgeTest {
                     evaluation, evaluation.scenarios().get(0).members().get(0), LIMITS, List.of());
             ObjectNode params = builder.manifest()
                     .at("/forks/0/params")
-                    .<ObjectNode>deepCopy()
+                    .deepCopy()
+                    .asObject()
                     .without("rate");
             builder.manifest()
                     .putObject("sweep")

@@ -2,9 +2,6 @@ package io.fizeau.results.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.RunReader;
@@ -15,6 +12,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class RunTableTest {
     @TempDir
@@ -117,7 +117,7 @@ class RunTableTest {
         final ObjectMapper json = new ObjectMapper();
         final ObjectNode whole =
                 (ObjectNode) json.readTree(folder.resolve("manifest.json").toFile());
-        whole.fieldNames().forEachRemaining(field -> {
+        whole.propertyNames().forEach(field -> {
             if (!field.equals("schema") && !field.equals("forks")) {
                 for (final String replacement : List.of("null", "\"text\"", "7", "[]", "{}", "[{}]")) {
                     try {
@@ -201,13 +201,13 @@ class RunTableTest {
     @Test
     void shouldWriteMissingJsonValuesAsNull() throws IOException {
         final JsonNode json = new ObjectMapper().readTree(render(fourTransports(2), OutputFormat.JSON));
-        assertThat(json.path("schema").asText()).isEqualTo("fizeau.table/2");
+        assertThat(json.path("schema").asString()).isEqualTo("fizeau.table/2");
         final JsonNode udp = json.path("records")
                 .valueStream()
-                .filter(record -> record.path("variant").asText().equals("aeron-udp"))
+                .filter(record -> record.path("variant").asString().equals("aeron-udp"))
                 .findFirst()
                 .orElseThrow();
-        assertThat(udp.path("verdict").asText()).isEqualTo("TOO_FEW_ROUNDS");
+        assertThat(udp.path("verdict").asString()).isEqualTo("TOO_FEW_ROUNDS");
 
         assertThat(udp.path("valid").asBoolean()).isTrue();
     }

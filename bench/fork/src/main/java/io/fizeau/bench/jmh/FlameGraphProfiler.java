@@ -1,10 +1,10 @@
 package io.fizeau.bench.jmh;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.profile.ProcessProfile;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.protocol.ForkFiles;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ProfileLabels;
 import java.util.Collection;
 import java.util.HashMap;
@@ -72,7 +72,7 @@ public final class FlameGraphProfiler implements InternalProfiler {
                     .notesFile()
                     .ifPresent(path -> ForkFiles.write(
                             ForkFiles.profileFile(path),
-                            new ObjectMapper()
+                            Json.MAPPER
                                     .valueToTree(new ProfiledFork(fork.messages(), sides))
                                     .toString()));
         }

@@ -1,19 +1,14 @@
 package io.fizeau.bench.protocol;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.JvmNotes;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkSide;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a fork tells the coordinator besides its JMH results: notes about its setup, and findings. The report is a file,
@@ -64,19 +65,19 @@ public final class ForkReport {
         final ForkReport report = new ForkReport(Optional.empty(), new TreeMap<>());
         try {
             if (Files.exists(file)) {
-                final ObjectNode content = MapperHolder.JSON.readValue(file.toFile(), ObjectNode.class);
+                final ObjectNode content = Json.MAPPER.readValue(file.toFile(), ObjectNode.class);
                 for (final JsonNode finding : content.path(FINDINGS)) {
-                    report.findings.add(MapperHolder.JSON.treeToValue(finding, ForkFinding.class));
+                    report.findings.add(Json.MAPPER.treeToValue(finding, ForkFinding.class));
                 }
                 content.remove(FINDINGS);
                 content.properties()
                         .forEach(note -> report.put(
-                                new Note(note.getKey()), note.getValue().asText()));
+                                new Note(note.getKey()), note.getValue().asString("")));
                 if (shouldDelete) {
                     Files.delete(file);
                 }
             }
-        } catch (final IOException e) {
+        } catch (final IOException | JacksonException e) {
             report.put(Notes.UNREADABLE_REPORT, "unavailable: " + e.getMessage());
         }
         return report;
@@ -107,12 +108,12 @@ public final class ForkReport {
 
     private String toJson() {
         final StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
+        try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
             json.writeStartObject();
             for (final Map.Entry<Note, String> note : notes.entrySet()) {
-                json.writeStringField(note.getKey().name(), note.getValue());
+                json.writeStringProperty(note.getKey().name(), note.getValue());
             }
-            json.writeArrayFieldStart(FINDINGS);
+            json.writeArrayPropertyStart(FINDINGS);
             for (final ForkFinding finding : findings) {
                 json.writeRawValue(JsonLine.format(Map.of(
                         "kind",
@@ -126,8 +127,6 @@ public final class ForkReport {
             }
             json.writeEndArray();
             json.writeEndObject();
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
         }
         return text.toString();
     }
@@ -140,10 +139,5 @@ public final class ForkReport {
     /** Returns a copy of the findings. */
     public synchronized List<ForkFinding> findings() {
         return List.copyOf(findings);
-    }
-
-    /** Only the coordinator loads Jackson's data binding; see {@link JsonLine}. */
-    private static final class MapperHolder {
-        static final ObjectMapper JSON = new ObjectMapper();
     }
 }

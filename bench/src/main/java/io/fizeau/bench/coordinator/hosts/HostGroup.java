@@ -1,7 +1,5 @@
 package io.fizeau.bench.coordinator.hosts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.stall.SafepointLog;
@@ -13,6 +11,7 @@ import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.results.document.ControlCharacters;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.keys.KeyDirectoryGenerator;
@@ -43,6 +42,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The hosts of a run. The network between them is exposed as a {@link Link}, from which forks request addresses and
@@ -176,17 +177,18 @@ final class HostGroup implements ClientFiles, AutoCloseable {
     static String checkedManifest(final String name, final String output) {
         final String error = "on " + name + ": invalid host manifest; check the Java installation there";
         try {
-            final JsonNode manifest = new ObjectMapper()
-                    .readTree(output.lines()
-                            .filter(line -> line.startsWith("{"))
-                            .findFirst()
-                            .orElse("{}"));
-            if (!manifest.path("name").asText().equals(name)
-                    || !IP_ADDRESS.matcher(manifest.path("address").asText()).matches()) {
+            final JsonNode manifest = Json.MAPPER.readTree(output.lines()
+                    .filter(line -> line.startsWith("{"))
+                    .findFirst()
+                    .orElse("{}"));
+            if (!manifest.path("name").asString("").equals(name)
+                    || !IP_ADDRESS
+                            .matcher(manifest.path("address").asString(""))
+                            .matches()) {
                 throw TransportException.badRequest(error);
             }
             return manifest.toString();
-        } catch (final IOException e) {
+        } catch (final JacksonException e) {
             throw TransportException.badRequest(error, e);
         }
     }

@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.hosts;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.runfolder.GitIgnore;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.ShellCommand;
 import io.fizeau.transports.link.EnvironmentOptions;
@@ -134,7 +134,7 @@ public record SlurmJob(
             final List<String> jobIds = Slurm.submit(jobScript, parts);
             Files.writeString(
                     folder.resolve("job.json"),
-                    new ObjectMapper().writeValueAsString(Map.of("parts", parts, "jobs", jobIds)) + '\n');
+                    Json.MAPPER.writeValueAsString(Map.of("parts", parts, "jobs", jobIds)) + '\n');
             out.println("Submitted job " + String.join(" and ", jobIds) + ": " + NumberFormats.pluralize(parts, "part")
                     + " of " + NumberFormats.pluralize(nodes, "node"));
             out.println("Progress and results: " + ShellCommand.fizeau("show", folder.toString()));

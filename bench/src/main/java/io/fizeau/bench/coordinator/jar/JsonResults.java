@@ -1,14 +1,14 @@
 package io.fizeau.bench.coordinator.jar;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.agent.WarmUpMonitor;
 import io.fizeau.bench.common.settings.ClassLoadLog;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.StallMetrics;
 import io.fizeau.results.metric.WarmUpMetrics;
 import io.fizeau.results.run.JmhPolicy;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,6 +35,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.util.MultisetStatistics;
 import org.openjdk.jmh.util.SingletonStatistics;
 import org.openjdk.jmh.util.Statistics;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Converts the JSON result of another JMH to this JMH's objects, so that a run folder stores all forks alike. JSON is the only
@@ -64,7 +66,12 @@ final class JsonResults {
      * @throws IOException if the file is unreadable, or lacks an iteration.
      */
     static RunResult read(final Path file, final Iterations measurement, final Properties warmUp) throws IOException {
-        final JsonNode json = new ObjectMapper().readTree(file.toFile()).path(0);
+        final JsonNode json;
+        try {
+            json = Json.MAPPER.readTree(Files.readAllBytes(file)).path(0);
+        } catch (final JacksonException e) {
+            throw new IOException(e.getOriginalMessage(), e);
+        }
         final JsonNode primary = json.path("primaryMetric");
         final boolean isSampled = primary.has("rawDataHistogram");
         final JsonNode values =
@@ -82,7 +89,7 @@ final class JsonResults {
                     ResultRole.PRIMARY,
                     "",
                     statistics,
-                    primary.path("scoreUnit").asText(),
+                    primary.path("scoreUnit").asString(""),
                     AggregationPolicy.AVG));
             addSecondaryResults(iteration, json.path("secondaryMetrics"), i, values.size());
             WARM_UP_LABELS.forEach((key, label) -> {
@@ -107,7 +114,7 @@ final class JsonResults {
                 continue;
             }
             final JsonNode values = metric.getValue().path("rawData").path(0);
-            final String unit = metric.getValue().path("scoreUnit").asText();
+            final String unit = metric.getValue().path("scoreUnit").asString("");
             final double score = number(metric.getValue().path("score"));
             final Optional<JmhPolicy> policy = unit.equals("#") && !values.isEmpty()
                     ? Optional.of(JmhPolicy.SUM)
@@ -130,26 +137,26 @@ final class JsonResults {
     private static Statistics samples(final JsonNode histogram) {
         final MultisetStatistics samples = new MultisetStatistics();
         histogram.forEach(bucket ->
-                samples.addValue(number(bucket.path(0)), bucket.path(1).asLong()));
+                samples.addValue(number(bucket.path(0)), bucket.path(1).asLong(0)));
         return samples;
     }
 
     /** JMH writes a value that is not finite as a string. */
     private static double number(final JsonNode value) {
-        return value.isNumber() ? value.asDouble() : Double.NaN;
+        return value.isNumber() ? value.asDouble(Double.NaN) : Double.NaN;
     }
 
     private static BenchmarkParams params(final JsonNode json, final Iterations measurement, final Properties warmUp) {
         final WorkloadParams workload = new WorkloadParams();
         json.path("params")
                 .properties()
-                .forEach(param -> workload.put(param.getKey(), param.getValue().asText(), 0));
+                .forEach(param -> workload.put(param.getKey(), param.getValue().asString(""), 0));
         final List<String> jvmArgs = new ArrayList<>();
-        json.path("jvmArgs").forEach(option -> jvmArgs.add(option.asText()));
+        json.path("jvmArgs").forEach(option -> jvmArgs.add(option.asString("")));
         jvmArgs.removeIf(ClassLoadLog::isOwnOption);
-        final int threads = json.path("threads").asInt();
+        final int threads = json.path("threads").asInt(0);
         return new BenchmarkParams(
-                json.path("benchmark").asText(),
+                json.path("benchmark").asString(""),
                 "",
                 true,
                 threads,
@@ -161,24 +168,24 @@ final class JsonResults {
                         IterationType.WARMUP,
                         Integer.parseInt(warmUp.getProperty(
                                 WarmUpMonitor.ITERATIONS,
-                                json.path("warmupIterations").asText())),
-                        TimeValue.fromString(json.path("warmupTime").asText()),
-                        json.path("warmupBatchSize").asInt()),
+                                json.path("warmupIterations").asString(""))),
+                        TimeValue.fromString(json.path("warmupTime").asString("")),
+                        json.path("warmupBatchSize").asInt(0)),
                 new IterationParams(
                         IterationType.MEASUREMENT,
                         measurement.count(),
                         TimeValue.fromString(measurement.timeText()),
                         measurement.batchSize()),
-                Mode.deepValueOf(json.path("mode").asText()),
+                Mode.deepValueOf(json.path("mode").asString("")),
                 workload,
                 TimeUnit.NANOSECONDS,
                 1,
-                json.path("jvm").asText(),
+                json.path("jvm").asString(""),
                 jvmArgs,
-                json.path("jdkVersion").asText(),
-                json.path("vmName").asText(),
-                json.path("vmVersion").asText(),
-                json.path("jmhVersion").asText(),
+                json.path("jdkVersion").asString(""),
+                json.path("vmName").asString(""),
+                json.path("vmVersion").asString(""),
+                json.path("jmhVersion").asString(""),
                 TimeValue.NONE);
     }
 

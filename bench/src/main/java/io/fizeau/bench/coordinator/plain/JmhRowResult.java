@@ -1,9 +1,7 @@
 package io.fizeau.bench.coordinator.plain;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.bench.coordinator.runfolder.Redaction;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ReportedFork;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,10 +13,11 @@ import java.util.List;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** JMH's result of a row, and what each of its forks reported. */
 record JmhRowResult(RunResult result, List<ReportedFork> reports) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Replaces a result file. In JSON, each entry also gets its reports, on which the row's validity depends. */
     static void write(
@@ -29,13 +28,15 @@ record JmhRowResult(RunResult result, List<ReportedFork> reports) {
                 .writeOut(rows.stream().map(JmhRowResult::result).toList());
         final byte[] content;
         if (format == ResultFormatType.JSON) {
-            final JsonNode entries = JSON.readTree(text.toByteArray());
+            final JsonNode entries = Json.MAPPER.readTree(text.toByteArray());
             for (int i = 0; i < rows.size(); i++) {
                 ((ObjectNode) entries.get(i))
-                        .set(ReportedFork.FIELD, JSON.valueToTree(rows.get(i).reports()));
+                        .set(
+                                ReportedFork.FIELD,
+                                Json.MAPPER.valueToTree(rows.get(i).reports()));
             }
             content = redaction
-                    .redactJson(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(entries))
+                    .redactJson(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(entries))
                     .getBytes(StandardCharsets.UTF_8);
         } else {
             content =

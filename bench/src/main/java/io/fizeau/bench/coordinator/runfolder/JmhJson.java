@@ -1,9 +1,5 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.fizeau.bench.agent.SliceSum;
 import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
@@ -16,7 +12,6 @@ import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.run.Slices;
 import io.fizeau.transports.link.NamedJava;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +30,12 @@ import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.options.TimeValue;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Produces JMH's JSON format with JMH's own writer. Raw data, percentiles and scores over all forks are exactly as if
@@ -127,8 +128,8 @@ public final class JmhJson {
             ResultFormatFactory.getInstance(ResultFormatType.JSON, out).writeOut(List.of(result));
         }
         final StringWriter compactJson = new StringWriter();
-        try (JsonParser parser = JSON.createParser(bytes.toByteArray());
-                JsonGenerator generator = JSON.createGenerator(compactJson)) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), bytes.toByteArray());
+                JsonGenerator generator = JSON.createGenerator(ObjectWriteContext.empty(), compactJson)) {
             // Skips the start of JMH's single-element array.
             parser.nextToken();
             parser.nextToken();
@@ -139,9 +140,7 @@ public final class JmhJson {
                     generator.copyCurrentEvent(parser);
                 }
                 parser.nextToken();
-            } while (!generator.getOutputContext().inRoot());
-        } catch (final IOException e) {
-            throw new IllegalStateException("JMH's JSON cannot be read", e);
+            } while (!generator.streamWriteContext().inRoot());
         }
         return compactJson.toString();
     }

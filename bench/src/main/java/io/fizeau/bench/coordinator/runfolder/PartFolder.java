@@ -1,13 +1,14 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
 
 /**
  * The place of one part in a run whose benchmarks several jobs share. Copying the folders of all parts into one merges them. Immutable.
@@ -28,9 +29,8 @@ public record PartFolder(Path run, int number, int count) {
     public void requireUnused() {
         int declaredCount;
         try {
-            declaredCount =
-                    new ObjectMapper().readTree(job().toFile()).path(PARTS).asInt(count);
-        } catch (final IOException e) {
+            declaredCount = Json.MAPPER.readTree(job().toFile()).path(PARTS).asInt(count);
+        } catch (final JacksonException e) {
             declaredCount = count; // no part has started, or one is starting
         }
         if (declaredCount != count || Files.exists(directory())) {
@@ -44,7 +44,7 @@ public record PartFolder(Path run, int number, int count) {
     public void declare() {
         try {
             if (!Files.exists(job())) {
-                AtomicFile.write(job(), new ObjectMapper().writeValueAsBytes(Map.of(PARTS, count)));
+                AtomicFile.write(job(), Json.MAPPER.writeValueAsBytes(Map.of(PARTS, count)));
             }
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot write " + job() + ": " + e.getMessage(), e);

@@ -1,11 +1,11 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.StoredProfile;
 import java.util.TreeMap;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes the profiles of a run. Each profiled fork has {@code profiles/NNN.json} with its row and its totals, and
@@ -13,7 +13,6 @@ import java.util.TreeMap;
  * {@link RunFolder} do. Used by one thread.
  */
 public final class ProfileFiles {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final RunFolder folder;
     private int forkCount;
@@ -28,7 +27,7 @@ public final class ProfileFiles {
         final ObjectNode json = describe(row).put("messages", fork.messages());
         final ObjectNode sides = json.putObject("sides");
         new TreeMap<>(fork.sides()).forEach((side, profile) -> {
-            sides.set(side, JSON.<ObjectNode>valueToTree(profile).without("stacks"));
+            sides.set(side, Json.MAPPER.<ObjectNode>valueToTree(profile).without("stacks"));
             final StringBuilder lines = new StringBuilder();
             profile.stacks()
                     .forEach((stack, cpuNs) ->
@@ -45,10 +44,11 @@ public final class ProfileFiles {
     }
 
     private static ObjectNode describe(final PlannedRow row) {
-        return JSON.createObjectNode()
+        return Json.MAPPER
+                .createObjectNode()
                 .put("schema", StoredProfile.SCHEMA)
                 .put("benchmark", row.benchmark())
-                .set("params", JSON.valueToTree(row.params()));
+                .set("params", Json.MAPPER.valueToTree(row.params()));
     }
 
     private void finishFork(final ObjectNode json) {

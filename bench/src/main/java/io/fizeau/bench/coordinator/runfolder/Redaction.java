@@ -1,16 +1,9 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.fizeau.bench.common.settings.OptionMask;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.core.process.OutputQuote;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Notes;
 import io.fizeau.transports.link.EnvironmentOptions;
@@ -30,6 +23,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Decides what a run stores of a text. Every run masks the values of JVM options that an {@link OptionMask} selects.
@@ -109,10 +110,8 @@ public final class Redaction {
     /** The JSON fields that can quote a program. Only people read them, so a secret that equals a word does no harm. */
     private static final Set<String> OUTPUT_FIELDS = Set.of("reason", "incompleteReason", "failure", "text");
 
-    private static final JsonMapper JSON = JsonMapper.builder()
-            // Preserves every digit that JMH wrote.
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .build();
+    /** Preserves every digit that JMH wrote. */
+    private static final ObjectReader READER = Json.MAPPER.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private final List<Replacement> phraseReplacements;
     private final OptionMask mask;
@@ -243,14 +242,14 @@ public final class Redaction {
         try {
             // Arrays are JMH results, which only programs read. Other documents are pretty-printed.
             final ObjectWriter writer =
-                    document.startsWith("[{") ? JSON.writer() : JSON.writerWithDefaultPrettyPrinter();
-            final JsonNode root = redact("", JSON.readTree(document));
-            if (root instanceof ObjectNode object && root.path("name").isTextual()) {
+                    document.startsWith("[{") ? Json.MAPPER.writer() : Json.MAPPER.writerWithDefaultPrettyPrinter();
+            final JsonNode root = redact("", READER.readTree(document));
+            if (root instanceof ObjectNode object && root.path("name").isString()) {
                 // At the top level this is a host's name, not an identifier.
-                object.put("name", redactNames(root.path("name").asText()));
+                object.put("name", redactNames(root.path("name").asString("")));
             }
             return writer.writeValueAsString(root) + '\n';
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonException e) {
             throw new IllegalStateException("the document to redact is not JSON", e);
         }
     }
@@ -269,11 +268,11 @@ public final class Redaction {
             for (int i = 0; i < array.size(); i++) {
                 array.set(i, redact(field, array.get(i)));
             }
-        } else if (node.isTextual()) {
-            final String masked = maskField(field, node.textValue());
+        } else if (node.isString()) {
+            final String masked = maskField(field, node.stringValue());
             final String value = IDENTIFIER_FIELDS.contains(field) ? redactIdentifier(masked) : redactNames(masked);
             final Replacement hostReplacement = removesNames() ? HOST_FIELD_REPLACEMENTS.get(field) : null;
-            return TextNode.valueOf(hostReplacement == null ? value : apply(List.of(hostReplacement), value));
+            return StringNode.valueOf(hostReplacement == null ? value : apply(List.of(hostReplacement), value));
         }
         return node;
     }

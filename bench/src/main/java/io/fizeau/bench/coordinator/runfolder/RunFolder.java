@@ -1,10 +1,9 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.Intervention;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
@@ -50,7 +49,6 @@ public final class RunFolder {
 
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private final Path path;
     private final Redaction redaction;
@@ -352,11 +350,7 @@ public final class RunFolder {
     }
 
     private void writeObject(final String file, final Object content) {
-        try {
-            write(file, JSON.writeValueAsString(content) + '\n');
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        write(file, Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(content) + '\n');
     }
 
     private void write(final String file, final String json) {

@@ -1,22 +1,21 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.source.ExternalBuild;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
+import tools.jackson.core.type.TypeReference;
 
 /** Checks that another build can measure the rows that this build planned. All checks throw {@link TransportException}. */
 final class BuildCompatibility {
     private static final long QUERY_TIMEOUT_S = 30;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private BuildCompatibility() {}
 
@@ -31,7 +30,7 @@ final class BuildCompatibility {
         if (!BuildQueryMain.serialForm().equals(response.get("form"))) {
             throw query.failure("serialises its latencies in a format that this build cannot read", null);
         }
-        final Map<String, Map<String, Object>> transports = JSON.convertValue(
+        final Map<String, Map<String, Object>> transports = Json.MAPPER.convertValue(
                 response.get(BuildQueryMain.TRANSPORTS_QUERY),
                 new TypeReference<Map<String, Map<String, Object>>>() {});
         for (final String spec : specs) {

@@ -1,12 +1,11 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.file.ScratchDirectory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +18,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * A query to another build or JVM. It runs that build's {@link BuildQueryMain} in a separate process.
@@ -30,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 record BuildQuery(String name, String java, String classPath, String plugins) {
     private static final long POLL_MS = 100;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * Runs the query and returns the fields of the response.
@@ -55,7 +55,9 @@ record BuildQuery(String name, String java, String classPath, String plugins) {
                                 + "): measure each from its own working tree, and compare several runs of both",
                         null);
             }
-            return JSON.readValue(response, new TypeReference<Map<String, Object>>() {});
+            return Json.MAPPER.readValue(response, new TypeReference<Map<String, Object>>() {});
+        } catch (final JacksonException e) {
+            throw failure("gave a damaged response: " + e.getOriginalMessage(), e);
         } catch (final IOException e) {
             throw failure("cannot be queried: " + e.getMessage(), e);
         } catch (final InterruptedException e) {

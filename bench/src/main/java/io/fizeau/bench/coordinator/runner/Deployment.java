@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.engine.GracefulShutdown;
@@ -10,6 +9,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.TckOutcome;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -34,7 +34,6 @@ import java.util.stream.Stream;
 record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<String, Object>> transportMetadata) {
 
     private static final long TCK_TIMEOUT_S = 600;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Returns the deployment of a variant that uses this build in this process's JDK. */
     static Deployment ofThisBuild(
@@ -124,7 +123,7 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
     }
 
     private TckOutcome runTck(final String spec, final Consumer<String> onTest) {
-        return JSON.convertValue(
+        return Json.MAPPER.convertValue(
                 query(variant, launch).execute(TCK_TIMEOUT_S, onTest, List.of(BuildQueryMain.TCK_QUERY, spec)),
                 TckOutcome.class);
     }

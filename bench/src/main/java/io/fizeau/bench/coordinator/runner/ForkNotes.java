@@ -1,11 +1,11 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.profile.ProfiledFork;
 import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.bench.protocol.JsonLine;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.ForkFinding;
 import java.io.IOException;
@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
 
 /**
  * The files that hold the notes of forks. Notes are key-value metadata in which a fork reports its setup, such as CPU
  * affinity and idle strategy. A fork receives the file name as a system property. Plain JMH benchmarks write no notes.
  */
 final class ForkNotes implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path directory;
 
@@ -85,10 +85,10 @@ final class ForkNotes implements AutoCloseable {
     Optional<ProfiledFork> readAndDeleteProfile() {
         final Path profileFile = ForkFiles.profileFile(file());
         try {
-            final ProfiledFork profile = JSON.readValue(profileFile.toFile(), ProfiledFork.class);
+            final ProfiledFork profile = Json.MAPPER.readValue(profileFile.toFile(), ProfiledFork.class);
             Files.delete(profileFile);
             return Optional.of(profile);
-        } catch (final IOException e) {
+        } catch (final IOException | JacksonException e) {
             return Optional.empty();
         }
     }

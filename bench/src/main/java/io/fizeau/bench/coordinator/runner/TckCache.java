@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.GitIgnore;
@@ -11,6 +10,7 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.simple.SimpleTransportAdapter;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.TckOutcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 
 /**
  * A cache of passed TCK results, keyed by jar, plug-ins, JDK and spec, with one small file per entry. An I/O error
@@ -32,7 +33,6 @@ import java.util.stream.Stream;
  * @param jarSha256 the hash of the build's jar.
  */
 public record TckCache(Path directory, Transports transports, String jarSha256) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int FILE_NAME_HASH_BYTES = 12;
 
     /** Creates a cache for this build. */
@@ -46,9 +46,9 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
             return Optional.empty();
         }
         try {
-            return Optional.of(JSON.readValue(Files.readString(file), TckOutcome.class))
+            return Optional.of(Json.MAPPER.readValue(Files.readString(file), TckOutcome.class))
                     .filter(TckOutcome::isPassed);
-        } catch (final IOException e) {
+        } catch (final IOException | JacksonException e) {
             return Optional.empty();
         }
     }
@@ -61,7 +61,7 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
         try {
             if (result.isPassed()) {
                 GitIgnore.createDirectories(directory);
-                AtomicFile.write(file(spec), JSON.writeValueAsBytes(result));
+                AtomicFile.write(file(spec), Json.MAPPER.writeValueAsBytes(result));
             } else {
                 Files.deleteIfExists(file(spec));
             }

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.ProgressListener;
@@ -9,6 +8,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.tck.TckReport;
 import io.fizeau.core.tck.TckRunner;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.TckOutcome;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,8 +27,6 @@ import java.util.function.Consumer;
 public record TckResults(TckCache cache, ProgressListener progress, GracefulShutdown shutdown, TckExecutor executor) {
     /** The typical duration of the TCK for one transport. */
     static final Duration TIME_ESTIMATE = Duration.ofSeconds(10);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Creates an instance that runs the TCK of this build in this process. */
     public TckResults(final TckCache cache, final ProgressListener progress, final GracefulShutdown shutdown) {
@@ -96,7 +94,7 @@ public record TckResults(TckCache cache, ProgressListener progress, GracefulShut
 
     /** Converts a TCK report to its manifest entry. */
     public static TckOutcome toEntry(final TckReport report) {
-        return JSON.convertValue(BuildQueryMain.tckFields(report), TckOutcome.class);
+        return Json.MAPPER.convertValue(BuildQueryMain.tckFields(report), TckOutcome.class);
     }
 
     private static TckOutcome run(final String spec, final Consumer<String> onTest) {

@@ -1,9 +1,9 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.TckOutcome;
 import io.fizeau.transports.http.HttpClientOptions;
@@ -13,7 +13,6 @@ import java.util.Set;
 
 /** Creates the manifest's entries for transports. */
 final class TransportEntries {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private TransportEntries() {}
 
@@ -45,7 +44,7 @@ final class TransportEntries {
         final boolean hasUrl = transport.transport().options().contains(HttpClientOptions.URL);
         fields.put("titleOption", hasUrl ? HttpClientOptions.URL.name() : "");
         fields.put("tunedFrom", tunedFrom);
-        return JSON.convertValue(fields, ManifestTransport.class);
+        return Json.MAPPER.convertValue(fields, ManifestTransport.class);
     }
 
     /** Returns whether the transport or one of its layers has one of the names. */

@@ -3,8 +3,6 @@ package io.fizeau.bench.coordinator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests a run whose folder is on a 1 MB file system that another process fills. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux: mount namespaces")
@@ -53,12 +53,12 @@ class FullDiskIT {
         JsonNode manifest =
                 new ObjectMapper().readTree(savedRun.resolve("manifest.json").toFile());
         assertThat(manifest.get("complete").asBoolean()).isFalse();
-        assertThat(manifest.get("incompleteReason").asText())
+        assertThat(manifest.get("incompleteReason").asString())
                 .matches("stopped in round \\d+: cannot write .*: No space left on device");
         assertThat(manifest.get("forks"))
                 .hasSizeGreaterThanOrEqualTo(2)
                 .allSatisfy(fork -> assertThat(new ObjectMapper()
-                                .readTree(savedRun.resolve(fork.get("file").asText())
+                                .readTree(savedRun.resolve(fork.get("file").asString())
                                         .toFile()))
                         .hasSize(1));
         try (Stream<Path> files = Files.walk(savedRun)) {

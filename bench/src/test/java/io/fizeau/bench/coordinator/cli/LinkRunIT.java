@@ -3,8 +3,6 @@ package io.fizeau.bench.coordinator.cli;
 import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests runs over an impaired link in their own network namespace. */
 @Tag("ci")
@@ -40,10 +40,10 @@ class LinkRunIT {
         try (FizeauProcess fizeau = FizeauProcess.start(home, command.split(" ", -1))) {
             fizeau.exitStatus();
 
-            assertThat(manifest().at("/forks/0/status").asText()).isEqualTo("OK");
+            assertThat(manifest().at("/forks/0/status").asString()).isEqualTo("OK");
             assertThat(manifest()
                             .at("/forks/0/findings")
-                            .findValuesAsText("impact")
+                            .findValuesAsString("impact")
                             .contains("CENSORED"))
                     .as(fizeau.out())
                     .isNotEqualTo(isValid);
@@ -82,22 +82,22 @@ class LinkRunIT {
                 "maxExtension=0s")) {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isZero();
             final JsonNode manifest = manifest();
-            assertThat(manifest.get("impairment").asText()).isEqualTo("loss=10%:delay=2ms over tun");
+            assertThat(manifest.get("impairment").asString()).isEqualTo("loss=10%:delay=2ms over tun");
             final List<JsonNode> notes = StreamSupport.stream(
                             manifest.get("forks").spliterator(), false)
                     .map(fork -> fork.get("notes"))
                     .toList();
             assertThat(notes).hasSize(2);
             assertThat(notes).allSatisfy(note -> {
-                assertThat(note.get("link").asText()).isEqualTo("tun");
+                assertThat(note.get("link").asString()).isEqualTo("tun");
                 assertThat(note.get("link.unscheduled").asLong()).isZero();
                 assertThat(note.get("link.toServer.seen").asLong()).isGreaterThan(40);
                 assertThat(note.get("link.toServer.lostByLoss").asLong()).isPositive();
-                assertThat(note.get("link.tcp").asText()).contains("cubic").contains("5ms");
+                assertThat(note.get("link.tcp").asString()).contains("cubic").contains("5ms");
             });
-            assertThat(notes.get(0).get("impairment").asText())
+            assertThat(notes.get(0).get("impairment").asString())
                     .startsWith("loss=10%:delay=2ms:seed=")
-                    .isNotEqualTo(notes.get(1).get("impairment").asText());
+                    .isNotEqualTo(notes.get(1).get("impairment").asString());
         }
     }
 

@@ -3,8 +3,6 @@ package io.fizeau.bench.coordinator.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests that killing the server during an open loop fails the fork promptly and keeps the earlier results. */
 @Tag("ci")
@@ -68,9 +68,11 @@ class LostServerRunIT {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(1);
             JsonNode forks = json("manifest.json").get("forks");
             assertThat(forks).hasSize(2);
-            assertThat(forks.get(0).get("status").asText()).as(forks.toString()).isEqualTo("OK");
-            assertThat(forks.get(1).get("status").asText()).isEqualTo("FAILED");
-            assertThat(forks.get(1).get("reason").asText()).contains("the server process ended");
+            assertThat(forks.get(0).get("status").asString())
+                    .as(forks.toString())
+                    .isEqualTo("OK");
+            assertThat(forks.get(1).get("status").asString()).isEqualTo("FAILED");
+            assertThat(forks.get(1).get("reason").asString()).contains("the server process ended");
             assertThat(json("jmh.json").get(0).get("forks").asInt()).isEqualTo(1);
             FizeauProcess.assertExited(processes);
         }

@@ -2,8 +2,6 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.HostRequirements;
 import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.suite.BenchmarkEntries;
@@ -30,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Runs every suite once, with options chosen so that all pairs of their values occur, and checks what client and server
@@ -190,22 +190,22 @@ class OptionPairsIT {
                 .orElse("Serial");
         boolean hasServer = params.has("transport");
         for (String side : hasServer ? List.of("client", "server") : List.<String>of()) {
-            assertThat(notes.path(side + "Jvm").asText())
+            assertThat(notes.path(side + "Jvm").asString())
                     .as(fork.toString())
                     .startsWith(version)
                     .contains(collector);
-            assertThat(notes.path(side + "JvmArgs").asText().contains("-Dpairs=1"))
+            assertThat(notes.path(side + "JvmArgs").asString().contains("-Dpairs=1"))
                     .isEqualTo(combination.get(2).contains("-Dpairs=1"));
         }
         if (!combination.get(1).isEmpty()) {
             String selected = combination.get(1).substring("transports: ".length());
-            assertThat(notes.path("serverTransport").asText()).contains(selected.split("\\?", -1));
+            assertThat(notes.path("serverTransport").asString()).contains(selected.split("\\?", -1));
         }
         if (combination.get(0).startsWith("server")) {
-            assertThat(notes.path("server").asText()).as(fork.toString()).contains("thread");
+            assertThat(notes.path("server").asString()).as(fork.toString()).contains("thread");
         }
         if (combination.get(0).startsWith("impair")) {
-            assertThat(params.path("impair").asText()).isEqualTo("delay=1ms");
+            assertThat(params.path("impair").asString()).isEqualTo("delay=1ms");
             assertThat(notes.path("link.toServer.passed").asLong())
                     .as(fork.toString())
                     .isPositive();

@@ -2,8 +2,6 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.PluginJar.Plugged;
 import io.fizeau.bench.coordinator.hosts.PluggedLayer;
 import java.io.IOException;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests complete runs of trivial benchmarks in a child process. */
 class RunCommandIT {
@@ -45,7 +45,7 @@ class RunCommandIT {
             assertThat(manifest.get("forks"))
                     .hasSize(4)
                     .allSatisfy(fork -> assertThat(
-                                    runFolder().resolve(fork.get("file").asText()))
+                                    runFolder().resolve(fork.get("file").asString()))
                             .exists());
             assertThat(manifest.get("jvm").get("flag.MaxHeapSize").asLong()).isEqualTo(64 << 20);
             assertThat(json("jmh.json"))
@@ -61,12 +61,11 @@ class RunCommandIT {
 
             // These benchmarks have no server.
             assertThat(json("jmh.json"))
-                    .allSatisfy(row -> assertThat(row.get("secondaryMetrics").fieldNames())
-                            .toIterable()
+                    .allSatisfy(row -> assertThat(row.get("secondaryMetrics").propertyNames())
                             .contains("client:gc.count")
                             .doesNotContain("server:gc.count"));
-            assertThat(manifest.get("impairment").asText()).isEqualTo("none");
-            assertThat(manifest.get("server").get("server").asText()).startsWith("unavailable: ");
+            assertThat(manifest.get("impairment").asString()).isEqualTo("none");
+            assertThat(manifest.get("server").get("server").asString()).startsWith("unavailable: ");
         }
     }
 
@@ -87,7 +86,7 @@ class RunCommandIT {
                                 .doesNotContainPattern(word)
                                 .doesNotContainPattern(homeDirectory));
             }
-            assertThat(json("manifest.json").get("host").get("hostName").asText())
+            assertThat(json("manifest.json").get("host").get("hostName").asString())
                     .isEqualTo("<host>");
             assertThat(json("jmh.json")).hasSize(1);
         }
@@ -114,7 +113,7 @@ class RunCommandIT {
         try (FizeauProcess fizeau = run("TinyBenchmark.stuck", 1, List.of("-to", "2s"))) {
             assertThat(fizeau.exitStatus()).isEqualTo(1);
 
-            assertThat(json("manifest.json").get("forks").get(0).get("reason").asText())
+            assertThat(json("manifest.json").get("forks").get(0).get("reason").asString())
                     .startsWith("an iteration was killed at its time limit of 2 s: jmh.log in the run folder");
         }
     }
@@ -136,7 +135,7 @@ class RunCommandIT {
             FizeauProcess.assertExited(children);
             JsonNode manifest = json("manifest.json");
             assertThat(manifest.get("complete").asBoolean()).isFalse();
-            assertThat(manifest.get("incompleteReason").asText()).startsWith("interrupted in round");
+            assertThat(manifest.get("incompleteReason").asString()).startsWith("interrupted in round");
             assertThat(count(manifest, "OK")).isGreaterThanOrEqualTo(2);
             assertThat(json("jmh.json").get(0).get("forks").asInt()).isEqualTo(count(manifest, "OK"));
             assertThat(fizeau.out()).contains("INCOMPLETE").doesNotContain("forks missing", "forks failed");
@@ -198,7 +197,7 @@ class RunCommandIT {
     private static int count(JsonNode manifest, String status) {
         int count = 0;
         for (JsonNode fork : manifest.get("forks")) {
-            count += fork.get("status").asText().equals(status) ? 1 : 0;
+            count += fork.get("status").asString().equals(status) ? 1 : 0;
         }
         return count;
     }

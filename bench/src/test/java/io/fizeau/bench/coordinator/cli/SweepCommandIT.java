@@ -2,8 +2,6 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Tests complete sweeps in a child process. The rates depend on the host, so only termination and the stored results
@@ -28,19 +28,19 @@ class SweepCommandIT {
             assertThat(fizeau.exitStatus()).as(fizeau.out() + fizeau.err()).isEqualTo(1);
 
             JsonNode manifest = json("manifest.json");
-            assertThat(manifest.get("preset").asText()).isEqualTo("sweep");
+            assertThat(manifest.get("preset").asString()).isEqualTo("sweep");
             assertThat(manifest.get("complete").asBoolean()).isTrue();
-            assertThat(manifest.get("host").get("hostName").asText()).isEqualTo("<host>");
+            assertThat(manifest.get("host").get("hostName").asString()).isEqualTo("<host>");
             // A busy host can be saturated at the first rate, and the sweep then tries lower ones.
             // Any step can be inconclusive after a pause, or have too few messages to judge the schedule lag.
             JsonNode forks = manifest.get("forks");
-            List<String> outcomes = forks.findValuesAsText("sweep");
+            List<String> outcomes = forks.findValuesAsString("sweep");
             assertThat(outcomes).contains("fail").isSubsetOf("fail", "inconclusive", "extended", "confirming");
             JsonNode fork = forks.get(0);
-            assertThat(fork.get("params").get("rate").asText()).isEqualTo("2000");
-            assertThat(runFolder().resolve(fork.get("file").asText())).exists();
+            assertThat(fork.get("params").get("rate").asString()).isEqualTo("2000");
+            assertThat(runFolder().resolve(fork.get("file").asString())).exists();
             JsonNode bracket = manifest.get("sweep").get("brackets").get(0);
-            assertThat(bracket.get("state").asText()).isEqualTo("NONE_SUSTAINED");
+            assertThat(bracket.get("state").asString()).isEqualTo("NONE_SUSTAINED");
             assertThat(bracket.get("failedPerSecond").asDouble())
                     .isEqualTo(forks.get(outcomes.lastIndexOf("fail"))
                             .get("params")
@@ -66,9 +66,9 @@ class SweepCommandIT {
             assertThat(fizeau.exitStatus()).isEqualTo(130);
             JsonNode manifest = json("manifest.json");
             assertThat(manifest.get("complete").asBoolean()).isFalse();
-            assertThat(manifest.get("incompleteReason").asText()).startsWith("interrupted after");
-            assertThat(manifest.get("forks").get(0).get("status").asText()).isEqualTo("OK");
-            assertThat(manifest.get("sweep").get("brackets").get(0).get("state").asText())
+            assertThat(manifest.get("incompleteReason").asString()).startsWith("interrupted after");
+            assertThat(manifest.get("forks").get(0).get("status").asString()).isEqualTo("OK");
+            assertThat(manifest.get("sweep").get("brackets").get(0).get("state").asString())
                     .isEqualTo("UNFINISHED");
             assertThat(fizeau.out()).contains("INCOMPLETE");
         }

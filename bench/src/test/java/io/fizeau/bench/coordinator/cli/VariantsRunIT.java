@@ -2,8 +2,6 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.results.cli.ExitStatus;
 import java.io.IOException;
@@ -14,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests runs with variants, in a separate process. */
 @Tag("ci")
@@ -40,19 +40,19 @@ class VariantsRunIT {
         }
 
         JsonNode manifest = manifest();
-        assertThat(manifest.path("baseline").asText()).isEqualTo("g1");
-        assertThat(manifest.at("/variants/0/build/jarSha256").asText()).isEqualTo(BuildInfo.sha256(JAR));
-        assertThat(manifest.at("/variants/0/jvm/collector").asText()).isEqualTo("Serial");
-        assertThat(manifest.at("/variants/1/jvm/collector").asText()).isEqualTo("G1");
+        assertThat(manifest.path("baseline").asString()).isEqualTo("g1");
+        assertThat(manifest.at("/variants/0/build/jarSha256").asString()).isEqualTo(BuildInfo.sha256(JAR));
+        assertThat(manifest.at("/variants/0/jvm/collector").asString()).isEqualTo("Serial");
+        assertThat(manifest.at("/variants/1/jvm/collector").asString()).isEqualTo("G1");
         assertThat(manifest.path("forks"))
-                .map(fork -> fork.at("/params/variant").asText()
+                .map(fork -> fork.at("/params/variant").asString()
                         + ' '
                         + fork.path("orderInRound")
                         + ' '
-                        + fork.at("/notes/serverJvm").asText().contains("G1"))
+                        + fork.at("/notes/serverJvm").asString().contains("G1"))
                 .containsExactlyInAnyOrder("jar 0 false", "jar 1 false", "g1 0 true", "g1 1 true");
         assertThat(new ObjectMapper().readTree(folder().resolve("jmh.json").toFile()))
-                .map(result -> result.at("/params/variant").asText())
+                .map(result -> result.at("/params/variant").asString())
                 .containsExactlyInAnyOrder("jar", "g1");
     }
 
@@ -104,8 +104,8 @@ class VariantsRunIT {
             assertThat(fizeau.out()).contains("INCOMPLETE", "Run folder: ").doesNotContain("Report: ");
         }
 
-        assertThat(manifest().path("incompleteReason").asText()).startsWith("interrupted in round");
-        assertThat(manifest().path("forks").findValuesAsText("variant")).contains("base", "candidate");
+        assertThat(manifest().path("incompleteReason").asString()).startsWith("interrupted in round");
+        assertThat(manifest().path("forks").findValuesAsString("variant")).contains("base", "candidate");
     }
 
     private FizeauProcess start(String... options) throws IOException {

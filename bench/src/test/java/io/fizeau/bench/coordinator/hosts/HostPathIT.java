@@ -2,8 +2,6 @@ package io.fizeau.bench.coordinator.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import java.util.List;
@@ -12,6 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests what a run does with the path between its hosts. The step {@code network} checks the values. */
 @Tag("ci")
@@ -73,10 +73,10 @@ class HostPathIT {
             assertThat(run.out().replaceAll("\\s+", " "))
                     .as("the path is a veth pair")
                     .contains("p50 is far below the path's RTT");
-            assertThat(networkPath(hosts).path("spec").asText()).isEqualTo(path);
+            assertThat(networkPath(hosts).path("spec").asString()).isEqualTo(path);
             for (String side : List.of("clientSettings", "serverSettings")) {
                 assertThat(hosts.forkNotes())
-                        .map(notes -> notes.path(side).asText().replaceFirst(".*windowBytes=(\\d+).*", "$1"))
+                        .map(notes -> notes.path(side).asString().replaceFirst(".*windowBytes=(\\d+).*", "$1"))
                         .containsExactlyInAnyOrder("96256", "65536");
             }
         }

@@ -3,8 +3,6 @@ package io.fizeau.bench.coordinator.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.pin.CpuAffinity;
 import io.fizeau.bench.common.pin.CpuSet;
 import io.fizeau.bench.common.pin.CpuTopology;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests the launcher on hosts that are network namespaces, with the real ssh and sshd. */
 @Tag("ci")
@@ -66,9 +66,9 @@ class MultiHostIT {
             assertThat(run.out()).contains("show " + quoted, "Report: " + folder, "network   client box1");
             JsonNode manifest =
                     new ObjectMapper().readTree(folder.resolve("manifest.json").toFile());
-            assertThat(manifest.path("topology").asText()).isEqualTo("NETWORK");
-            assertThat(manifest.path("forks").path(0).path("status").asText()).isEqualTo("OK");
-            assertThat(manifest.path("host").path("hostName").asText()).contains("box1");
+            assertThat(manifest.path("topology").asString()).isEqualTo("NETWORK");
+            assertThat(manifest.path("forks").path(0).path("status").asString()).isEqualTo("OK");
+            assertThat(manifest.path("host").path("hostName").asString()).contains("box1");
             assertThat(folder.resolve("remote/manifest.json")).content().contains("box2", "10.77.0.2");
             assertThat(folder.resolve("jmh.json")).content().contains("server:gc.count");
             assertThat(folder.resolve("profiles/000-server.collapsed"))
@@ -175,8 +175,8 @@ class MultiHostIT {
             assertThat(hosts.forkNotes())
                     .hasSize(2)
                     .allSatisfy(notes -> {
-                        assertThat(notes.path("allowedCpus").asText()).isEqualTo(Integer.toString(cpus.get(0)));
-                        assertThat(notes.path("serverAllowedCpus").asText()).isEqualTo(cpus.toString());
+                        assertThat(notes.path("allowedCpus").asString()).isEqualTo(Integer.toString(cpus.get(0)));
+                        assertThat(notes.path("serverAllowedCpus").asString()).isEqualTo(cpus.toString());
                     })
                     .anySatisfy(notes ->
                             assertThat(notes.path("serverCpu").asInt(-1)).isEqualTo(cpus.get(1)));
@@ -240,11 +240,11 @@ class MultiHostIT {
 
             assertThat(run.exitStatus()).as(run.out()).isZero();
             assertThat(hosts.forkNotes()).isNotEmpty().allSatisfy(notes -> {
-                assertThat(notes.path("serverJvm").asText())
+                assertThat(notes.path("serverJvm").asString())
                         .doesNotStartWith(OWN_JDK)
                         .endsWith("G1 heap 640m");
-                assertThat(notes.path("serverTransport").asText()).endsWith("+plugged");
-                assertThat(notes.path("serverCpu").asText()).isEqualTo("0");
+                assertThat(notes.path("serverTransport").asString()).endsWith("+plugged");
+                assertThat(notes.path("serverCpu").asString()).isEqualTo("0");
                 for (String note : List.of("Jvm", "JvmArgs", "Build", "Plugins")) {
                     assertThat(notes.get("server" + note)).as(note).isNotNull().isEqualTo(notes.get("client" + note));
                 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.document.ShellCommand;
 import java.io.IOException;
@@ -20,6 +18,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Test hosts implemented as network namespaces; see boxes.sh. Commands start on box 0. */
 public final class NamespaceHosts implements AutoCloseable {
@@ -258,7 +258,7 @@ public final class NamespaceHosts implements AutoCloseable {
                 .readTree(runFolder().resolve("manifest.json").toFile())
                 .path("forks");
         assertThat(forks)
-                .allSatisfy(fork -> assertThat(fork.path("status").asText())
+                .allSatisfy(fork -> assertThat(fork.path("status").asString())
                         .as(fork.toString())
                         .isEqualTo("OK"));
         return forks.findValues("notes");

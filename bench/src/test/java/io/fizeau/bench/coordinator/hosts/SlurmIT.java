@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.results.run.RunFiles;
 import io.fizeau.results.run.RunReader;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the parts of an experiment on a real Slurm cluster. One node fails, and the job detects that before Slurm does. */
 @Tag("hosts")
@@ -62,10 +62,12 @@ class SlurmIT {
             assertThat(StreamSupport.stream(manifest.path("forks").spliterator(), false))
                     .hasSize(4)
                     .allSatisfy(fork -> {
-                        assertThat(fork.path("status").asText()).as(fork + logs).isEqualTo("OK");
-                        assertThat(fork.path("round").asText())
-                                .isEqualTo(fork.path("notes").path("part").asText());
-                        assertThat(run.resolve(fork.path("file").asText())).exists();
+                        assertThat(fork.path("status").asString())
+                                .as(fork + logs)
+                                .isEqualTo("OK");
+                        assertThat(fork.path("round").asString())
+                                .isEqualTo(fork.path("notes").path("part").asString());
+                        assertThat(run.resolve(fork.path("file").asString())).exists();
                     });
         }
     }

@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,5 +50,13 @@ class JsonResultsTest {
         assertThat(Objects.requireNonNull(result.getSecondaryResults().get(label))
                         .getScore())
                 .isEqualTo(score);
+    }
+
+    @Test
+    void shouldRejectATruncatedFile(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("result.json"), "[{\"benchmark\": \"a");
+
+        assertThatThrownBy(() -> JsonResults.read(file, new Iterations(1, Duration.ofSeconds(1), 1), new Properties()))
+                .isInstanceOf(IOException.class);
     }
 }

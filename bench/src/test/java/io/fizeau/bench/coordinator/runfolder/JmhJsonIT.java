@@ -2,8 +2,6 @@ package io.fizeau.bench.coordinator.runfolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.engine.MemoizedResults;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,6 +23,8 @@ import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Timeout(60)
 class JmhJsonIT {
@@ -44,7 +44,7 @@ class JmhJsonIT {
                 .readTree(Files.readString(folder.path().resolve("jmh.json")))
                 .get(0);
         assertThat(row.get("forks").asInt()).isEqualTo(3);
-        assertThat(row.get("params").get("transport").asText()).isEqualTo("none");
+        assertThat(row.get("params").get("transport").asString()).isEqualTo("none");
         JsonNode histogram = row.get("primaryMetric").get("rawDataHistogram");
         assertThat(histogram).hasSize(3).allSatisfy(fork -> assertThat(fork).hasSize(2));
         long samples = 0;

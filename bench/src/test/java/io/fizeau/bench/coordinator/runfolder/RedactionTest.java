@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.runfolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.results.run.ManifestHost;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 class RedactionTest {
     private static final UserIdentity ALICE = new UserIdentity("alice", "/home/alice");

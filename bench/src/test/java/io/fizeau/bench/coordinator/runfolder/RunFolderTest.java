@@ -3,8 +3,6 @@ package io.fizeau.bench.coordinator.runfolder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.run.Manifest;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class RunFolderTest {
     private static final Instant STARTED = Instant.parse("2026-01-02T03:04:05Z");
@@ -53,12 +53,12 @@ class RunFolderTest {
 
         JsonNode json =
                 new ObjectMapper().readTree(Files.readString(folder.path().resolve("manifest.json")));
-        assertThat(json.get("schema").asText()).isEqualTo("fizeau.manifest/6");
+        assertThat(json.get("schema").asString()).isEqualTo("fizeau.manifest/6");
         assertThat(json.get("complete").asBoolean()).isTrue();
         assertThat(json.get("rounds").get("seed").asLong()).isEqualTo(7);
-        assertThat(json.get("transports").get(0).get("tck").get("verdict").asText())
+        assertThat(json.get("transports").get(0).get("tck").get("verdict").asString())
                 .isEqualTo("NOT_RUN");
-        assertThat(json.get("forks").get(0).get("params").get("transport").asText())
+        assertThat(json.get("forks").get(0).get("params").get("transport").asString())
                 .isEqualTo("t");
         assertThat(json.has("hosts")).isFalse();
         try (Stream<Path> files = Files.list(folder.path())) {

@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.runfolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
@@ -44,6 +43,7 @@ import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.options.TimeValue;
+import tools.jackson.databind.JsonNode;
 
 class RunRecorderTest {
     private static final BuildInfo BUILD = new BuildInfo("1", "c", "false", "h", Map.of("jmh", "1.37"));
@@ -146,13 +146,11 @@ class RunRecorderTest {
 
         JsonNode json = RunReader.manifestJson(run.files());
         assertThat(json.at("/variants/0/build")).isEqualTo(json.get("build"));
-        assertThat(json.at("/hosts/0/host").asText()).isEqualTo("box");
-        assertThat(json.at("/skipped/0").fieldNames()).toIterable().containsExactly("spec", "reason");
-        assertThat(json.at("/transports/1").fieldNames())
-                .toIterable()
+        assertThat(json.at("/hosts/0/host").asString()).isEqualTo("box");
+        assertThat(json.at("/skipped/0").propertyNames()).containsExactly("spec", "reason");
+        assertThat(json.at("/transports/1").propertyNames())
                 .containsExactly("spec", "name", "guarantees", "waitStrategy", "available", "reason", "tck");
-        assertThat(json.at("/transports/1/tck").fieldNames())
-                .toIterable()
+        assertThat(json.at("/transports/1/tck").propertyNames())
                 .containsExactly("verdict", "passed", "failed", "skipped", "detail");
     }
 

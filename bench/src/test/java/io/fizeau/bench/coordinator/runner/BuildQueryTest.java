@@ -1,8 +1,10 @@
 package io.fizeau.bench.coordinator.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.fizeau.core.error.TransportException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +42,13 @@ class BuildQueryTest {
 
         assertThat(tests).containsExactly("\u00e9t\u00e9");
         ProcessHandle.of(((Number) response.get("child")).longValue()).ifPresent(ProcessHandle::destroyForcibly);
+    }
+
+    @Test
+    void shouldRejectATruncatedResponse() {
+        assertThatThrownBy(() -> query("child.destroy(); System.out.println(\"fizeau-response {\")", CHILD_LIFETIME_S))
+                .isInstanceOf(TransportException.class)
+                .hasMessageContaining("damaged");
     }
 
     private Map<String, Object> query(String lastStatement, long timeoutS) throws IOException {

@@ -52,6 +52,17 @@ class TckCacheTest {
     }
 
     @Test
+    void shouldIgnoreATruncatedFile() throws IOException {
+        cache.store("tcp-nio", PASSED);
+        try (Stream<Path> files = Files.list(directory)) {
+            Path file = files.findFirst().orElseThrow();
+            Files.writeString(file, Files.readString(file).substring(0, 5));
+        }
+
+        assertThat(cache.find("tcp-nio")).isEmpty();
+    }
+
+    @Test
     void shouldTrustOnlyAFileThatRecordsAPass() throws IOException {
         cache.store("tcp-nio", PASSED);
         try (Stream<Path> files = Files.list(directory)) {

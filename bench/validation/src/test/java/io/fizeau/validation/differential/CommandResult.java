@@ -3,8 +3,6 @@ package io.fizeau.validation.differential;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import io.fizeau.bench.coordinator.hosts.NamespaceHosts;
 import io.fizeau.results.diagnosis.Diagnosis;
@@ -30,6 +28,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.TimeValue;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What a user gets from a command.
@@ -123,11 +123,11 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
         });
         return table.path("records")
                 .valueStream()
-                .filter(record -> record.path("metric").asText().equals(metric))
+                .filter(record -> record.path("metric").asString().equals(metric))
                 .filter(record -> rowParams.entrySet().stream()
                         .allMatch(param -> record.path("params")
                                 .path(param.getKey())
-                                .asText()
+                                .asString()
                                 .equals(param.getValue())))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(text))
@@ -161,7 +161,7 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
     /** Returns JMH's {@code warmupTime} or {@code measurementTime}, rounded up. */
     int seconds(String name) throws IOException {
         TimeValue time =
-                TimeValue.fromString(read("jmh.json").path(0).path(name).asText());
+                TimeValue.fromString(read("jmh.json").path(0).path(name).asString());
         return (int) Math.ceil(time.convertTo(TimeUnit.MILLISECONDS) / 1e3);
     }
 
@@ -173,8 +173,8 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
                 + Integer.parseInt(Objects.requireNonNullElse(estimate.group(2), "0"));
         JsonNode manifest = read("manifest.json");
         double seconds = Duration.between(
-                                Instant.parse(manifest.path("startedAt").asText()),
-                                Instant.parse(manifest.path("endedAt").asText()))
+                                Instant.parse(manifest.path("startedAt").asString()),
+                                Instant.parse(manifest.path("endedAt").asString()))
                         .toMillis()
                 / 1e3;
         System.out.printf(Locale.ROOT, "  took %.0f s, planned %.0f s%n", seconds, plannedSeconds);

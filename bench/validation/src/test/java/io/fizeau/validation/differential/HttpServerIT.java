@@ -214,7 +214,7 @@ class HttpServerIT extends DifferentialCases {
                 fizeau("sweep %s/%s/%s --from %s", managed(), action, serviceUs, Math.round(initialLoad * capacity));
         assertBetween(result.table().at("/curves/0/maxSustainedPerSecond").asDouble(), 0.8 * capacity, 1.03 * capacity);
         assertThat(result.text()).doesNotContain("Exit status");
-        assertThat(result.table().at("/curves/0/limitedBy").asText())
+        assertThat(result.table().at("/curves/0/limitedBy").asString())
                 .as(result.text())
                 .isEqualTo(Bottleneck.SERVER.label());
     }

@@ -2,8 +2,6 @@ package io.fizeau.validation.differential;
 
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.doctor.LinkMeterLauncher;
 import io.fizeau.core.address.HostPort;
 import io.fizeau.core.random.SplitMix64;
@@ -16,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs {@code iperf3} with CUBIC through the link emulator, in a network namespace of its own. */
 final class Iperf3 {

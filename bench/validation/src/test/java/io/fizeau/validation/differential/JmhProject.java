@@ -2,8 +2,6 @@ package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
@@ -16,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The benchmarks of a project that knows nothing of Fizeau, and plain JMH as their reference.

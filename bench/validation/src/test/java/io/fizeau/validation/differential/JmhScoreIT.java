@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.fizeau.results.compare.GateOutcome;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RegressionGate;
@@ -27,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
+import tools.jackson.databind.JsonNode;
 
 /** Compares the scores and verdicts of JMH jars with what plain JMH reports on the same host. */
 @Tag("jmh-scores")
@@ -115,7 +115,7 @@ class JmhScoreIT extends DifferentialCases {
                                 .formatted(
                                         ROUNDS_PER_RUN,
                                         arguments,
-                                        reference.path("mode").asText()));
+                                        reference.path("mode").asString()));
                 double[] scores = row(run, "candidate").forks().stream()
                         .mapToDouble(ForkMetrics::score)
                         .toArray();

@@ -1,8 +1,8 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.databind.util.StdConverter;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.databind.util.StdConverter;
 
 /**
  * Converts the flat fields of a build to their JSON, which nests the versions of the libraries. The field of a

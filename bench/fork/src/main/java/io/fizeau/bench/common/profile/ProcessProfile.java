@@ -1,10 +1,10 @@
 package io.fizeau.bench.common.profile;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.core.error.RecoveryAction;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.document.Json;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
 
 /**
  * The profile of one process during the measurement iterations of one fork. Immutable.
@@ -23,7 +23,6 @@ public record ProcessProfile(
         long contextSwitches,
         long allocatedBytes,
         Map<String, Long> stacks) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Returns a copy with another allocation. */
     public ProcessProfile withAllocatedBytes(final long bytes) {
@@ -32,14 +31,14 @@ public record ProcessProfile(
 
     /** Formats the profile as one line. */
     public String format() {
-        return JSON.valueToTree(this).toString();
+        return Json.MAPPER.valueToTree(this).toString();
     }
 
     /** Parses the result of {@link #format()}, and throws a {@link TransportException} with any other text. */
     public static ProcessProfile parse(final String line) {
         try {
-            return JSON.readValue(line, ProcessProfile.class);
-        } catch (final JsonProcessingException e) {
+            return Json.MAPPER.readValue(line, ProcessProfile.class);
+        } catch (final JacksonException e) {
             throw new TransportException(RecoveryAction.FAIL_BENCHMARK, "the server has no profile: " + line, e);
         }
     }

@@ -1,14 +1,12 @@
 package io.fizeau.bench.coordinator.runfolder;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.fizeau.bench.common.host.HostManifest;
 import io.fizeau.bench.common.settings.JvmManifest;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.UserFiles;
+import io.fizeau.results.document.Json;
 import io.fizeau.results.run.ManifestHost;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The manifest of a remote server. {@code fizeau serve} writes it, the user copies it to the client, and the run stores
@@ -31,8 +31,6 @@ import java.util.stream.Stream;
 public final class RemoteManifest {
     /** The format version. */
     public static final String SCHEMA = "fizeau.remote/1";
-
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private RemoteManifest() {}
 
@@ -46,7 +44,7 @@ public final class RemoteManifest {
         final Map<String, Object> manifest = describeThisHost(build);
         manifest.put("transport", transport);
         try {
-            Files.writeString(file, JSON.writeValueAsString(manifest) + '\n');
+            Files.writeString(file, Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(manifest) + '\n');
         } catch (final IOException e) {
             throw TransportException.badRequest(
                     "--manifest " + file + " cannot be written: " + e.getClass().getSimpleName() + ": "
@@ -82,7 +80,7 @@ public final class RemoteManifest {
         manifest.put("address", address.getHostAddress());
         manifest.put("bootId", HostFiles.ofThisHost().readText("/proc/sys/kernel/random/boot_id"));
         manifest.put("network", HostManifest.describeInterface(address));
-        System.out.println(new ObjectMapper().writeValueAsString(manifest));
+        System.out.println(Json.MAPPER.writeValueAsString(manifest));
     }
 
     /** Returns the names and IP addresses of the host that a manifest describes. Some may be empty. */
@@ -100,11 +98,7 @@ public final class RemoteManifest {
 
     /** Returns the value at a JSON pointer in a manifest; empty if it is absent. */
     public static String valueAt(final String text, final String pointer) {
-        try {
-            return JSON.readTree(text).at(pointer).asText();
-        } catch (final IOException e) {
-            throw new IllegalArgumentException(text, e);
-        }
+        return Json.MAPPER.readTree(text).at(pointer).asString("");
     }
 
     /**
@@ -124,14 +118,14 @@ public final class RemoteManifest {
     public static String read(final Path file) {
         try {
             final String text = new String(UserFiles.read(file), StandardCharsets.UTF_8);
-            final JsonNode root = JSON.readTree(text);
-            if (!root.path("schema").asText().equals(SCHEMA)) {
+            final JsonNode root = Json.MAPPER.readTree(text);
+            if (!root.path("schema").asString("").equals(SCHEMA)) {
                 throw TransportException.badRequest(
                         "--server-manifest " + file + " is not a server manifest: it has no schema \"" + SCHEMA
                                 + "\"; 'fizeau serve --manifest FILE' writes one");
             }
             return text;
-        } catch (final IOException e) {
+        } catch (final IOException | JacksonException e) {
             throw TransportException.badRequest(
                     "--server-manifest " + file + " cannot be read: "
                             + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),

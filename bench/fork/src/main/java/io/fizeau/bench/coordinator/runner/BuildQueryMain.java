@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.runner;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.common.latency.LatencyDistribution;
 import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.core.cluster.ConfiguredCluster;
@@ -13,6 +12,7 @@ import io.fizeau.core.tck.TckTestStatus;
 import io.fizeau.core.transport.Availability;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;
+import io.fizeau.results.document.Json;
 import java.io.IOException;
 import java.io.ObjectStreamClass;
 import java.io.PrintStream;
@@ -69,7 +69,7 @@ public final class BuildQueryMain {
             }
             response.put(TRANSPORTS_QUERY, transports);
         }
-        out.println(RESPONSE_PREFIX + new ObjectMapper().writeValueAsString(response));
+        out.println(RESPONSE_PREFIX + Json.MAPPER.writeValueAsString(response));
         out.flush();
         // Exits explicitly, because a transport may have left a non-daemon thread running.
         System.exit(0);

@@ -23,7 +23,7 @@ class BalancingHostsIT {
             assertThat(hosts.forkNotes())
                     .singleElement()
                     .satisfies(notes ->
-                            assertThat(notes.path("serverJvm").asText()).endsWith("heap 640m"));
+                            assertThat(notes.path("serverJvm").asString()).endsWith("heap 640m"));
         }
     }
 }

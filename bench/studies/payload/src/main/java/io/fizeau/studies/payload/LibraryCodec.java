@@ -5,10 +5,6 @@ import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.CodedOutputStream;
 import io.fizeau.studies.payload.Order.Fill;
 import io.fizeau.studies.payload.protobuf.Orders.FillMessage;
@@ -23,6 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Base class for codecs whose library works on byte arrays and creates objects. */
 public abstract class LibraryCodec implements Codec {
@@ -167,9 +166,7 @@ public abstract class LibraryCodec implements Codec {
         /** Creates the codec; called by the service loader. */
         public JsonCodec() {
             super("json");
-            final JsonMapper mapper = JsonMapper.builder()
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .build();
+            final JsonMapper mapper = new JsonMapper();
             writer = mapper.writerFor(Order.class);
             reader = mapper.readerFor(Order.class);
         }

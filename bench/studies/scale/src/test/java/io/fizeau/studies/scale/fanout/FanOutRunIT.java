@@ -3,14 +3,14 @@ package io.fizeau.studies.scale.fanout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Known answers for the fan-out, through the command line only. The publisher sends 1,000 msg/s for one second, and the
@@ -105,9 +105,9 @@ class FanOutRunIT {
 
     private JsonNode find(String slowSubscriber, String metric) {
         return records.stream()
-                .filter(entry -> entry.path("metric").asText().equals(metric))
+                .filter(entry -> entry.path("metric").asString().equals(metric))
                 .filter(record ->
-                        record.path("params").path("slowSubscriber").asText().equals(slowSubscriber))
+                        record.path("params").path("slowSubscriber").asString().equals(slowSubscriber))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no " + metric + " for " + slowSubscriber + " in " + records));
     }
