@@ -89,9 +89,12 @@ public final class ServerSpecs {
         final List<String> urls = httpOptions(expanded).stream()
                 .map(options -> options.getOrDefault(URL.name(), ""))
                 .toList();
-        URL.rejectIf(
-                urls.stream().anyMatch(SecretOptions::hasPlaceholder),
-                "has a value that the run did not store: replace its placeholder in the experiment file");
+        for (final var key : List.of(URL, COMMAND)) {
+            key.rejectIf(
+                    httpOptions(expanded).stream()
+                            .anyMatch(options -> SecretOptions.hasPlaceholder(options.getOrDefault(key.name(), ""))),
+                    "has a value that the run did not store: replace its placeholder in the experiment file");
+        }
         PCAP.rejectIf(
                 experiment.get(PCAP)
                         && !(headers.isEmpty()

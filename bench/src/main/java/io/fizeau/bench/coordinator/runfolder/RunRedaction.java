@@ -53,7 +53,7 @@ public final class RunRedaction {
      * Returns a substitute for each command and each query, as plain text and as a spec encodes it. They are numbered, because
      * specs identify rows.
      *
-     * @param isRedacted false to replace only the secrets in queries.
+     * @param isRedacted false to replace only the secrets in them.
      */
     static Map<String, String> serverPhrases(final List<TransportSpec> specs, final boolean isRedacted) {
         final Map<String, String> phrases = new LinkedHashMap<>();
@@ -74,6 +74,7 @@ public final class RunRedaction {
                 phrases.putIfAbsent(SecretOptions.maskQuery(query, SecretOptions.PLACEHOLDER), redacted);
             } else {
                 phrases.putIfAbsent(query, SecretOptions.maskQuery(query, placeholder));
+                SecretOptions.commandSubstitutes(command, placeholder).forEach(phrases::putIfAbsent);
             }
         }
         phrases.remove("");

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
+import io.fizeau.core.registry.SpecPart;
+import io.fizeau.core.registry.TransportSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RunRedactionTest {
@@ -42,6 +45,21 @@ class RunRedactionTest {
                 RunRedaction.of(List.of(), new ServerLocation("process", List.of(manifest)), "", NO_USER);
         assertThat(redaction.redactText("bob@lab [2001:db8:0:0:0:0:0:1]:80 data.example.org 192.0.2.9 /srv/b/jdk"))
                 .isEqualTo("<user>@<host> [<host>]:80 <host> <host> ~/jdk");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            DB_PASSWORD=hunter2 ./serve --port={port}   | DB_PASSWORD=<value1> ./serve --port={port}
+            sh -c 'TOKEN="a b"; serve --password x'     | sh -c 'TOKEN=<value1>; serve --password <value1>'
+            serve --run 'kv --requirepass abc' --key=k  | serve --run 'kv --requirepass <value1>' --key=k
+            serve --password "$PW" --no-auth --fast     | serve --password "$PW" --no-auth --fast
+            """)
+    void shouldRemoveTheNamedSecretsOfACommand(final String command, final String stored) {
+        final TransportSpec spec = TransportSpec.parse("http1?command=" + SpecPart.encode(command));
+        final Redaction redaction = Redaction.ofSecrets(RunRedaction.serverPhrases(List.of(spec), false), List.of());
+
+        assertThat(redaction.redactText(command)).isEqualTo(stored);
+        assertThat(redaction.redactText(spec.text())).isEqualTo("http1?command=" + SpecPart.encode(stored));
     }
 
     @Test

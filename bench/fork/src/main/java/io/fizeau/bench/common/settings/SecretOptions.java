@@ -2,8 +2,10 @@ package io.fizeau.bench.common.settings;
 
 import io.fizeau.transports.link.EnvironmentOptions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -31,15 +33,19 @@ public final class SecretOptions {
     private static final Pattern SECRET_NAME = Pattern.compile(
             "passw(?:or)?d|pass ?phrase|secret|credential"
                     + "|(?:api|access|private|licen[cs]e|auth|signing) ?(?:key|token)\\b"
-                    + "|(?:token|\\b(?:(?:store|key)?pass|pwd|pw|auth|authorization|cookie|sig|signature))(?: value)?(?: ?\\d+)?$");
+                    + "|(?:token|\\b(?:(?:store|key|require)?pass|pwd|pw|auth|authorization|cookie|sig|signature))(?: value)?(?: ?\\d+)?$");
 
     /** Such a name can also be that of a key in a map or a database. */
     private static final Pattern KEY_NAME = Pattern.compile("\\bkey(?: value)?(?: ?\\d+)?$");
 
-    /** In a URL, a shorter value of a {@link #KEY_NAME} usually selects an item. */
+    /** In a URL or a command, a shorter value of a {@link #KEY_NAME} usually selects an item or a file. */
     private static final int MIN_URL_KEY_LENGTH = 16;
 
     private static final Pattern QUERY_PARAMETER = Pattern.compile("(?<=[?&])([^?&=]+)=([^&]+)");
+
+    /** A variable or a long option of a shell command, with a literal value. The value ends before an outer quote. */
+    private static final Pattern COMMAND_SETTING = Pattern.compile(
+            "(?<![^\\s'\";&|(])(\\w++=|--\\w[\\w.-]*+(?:=| ++))('[^']++'|\"[^\"$`]++\"|[^-\\s;&|)'\"$`<{][^\\s;&|)'\"]*+)");
 
     private static final Pattern WORD_BOUNDARY =
             Pattern.compile("[^A-Za-z0-9]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
@@ -96,10 +102,26 @@ public final class SecretOptions {
     public static String maskQuery(final String url, final String placeholder) {
         return QUERY_PARAMETER.matcher(url).replaceAll(parameter -> {
             final String name = parameter.group(1);
-            final boolean isSecret = isNamed(name, SECRET_NAME)
-                    || (isNamed(name, KEY_NAME) && parameter.group(2).length() >= MIN_URL_KEY_LENGTH);
-            return Matcher.quoteReplacement(isSecret ? name + '=' + placeholder : parameter.group());
+            return Matcher.quoteReplacement(
+                    isSecret(name, parameter.group(2)) ? name + '=' + placeholder : parameter.group());
         });
+    }
+
+    /** Returns a substitute for each variable and long option of a shell command that is named like a secret. */
+    public static Map<String, String> commandSubstitutes(final String command, final String placeholder) {
+        final Map<String, String> substitutes = new HashMap<>();
+        final Matcher setting = COMMAND_SETTING.matcher(command);
+        // A value that is no secret may be a quoted command.
+        for (int from = 0; setting.find(from); from = setting.start(2)) {
+            if (isSecret(setting.group(1).replaceFirst("[= ]+$", ""), setting.group(2))) {
+                substitutes.put(setting.group(), setting.group(1) + placeholder);
+            }
+        }
+        return substitutes;
+    }
+
+    private static boolean isSecret(final String name, final String value) {
+        return isNamed(name, SECRET_NAME) || (isNamed(name, KEY_NAME) && value.length() >= MIN_URL_KEY_LENGTH);
     }
 
     /** Returns whether a text has a placeholder for a value. */
