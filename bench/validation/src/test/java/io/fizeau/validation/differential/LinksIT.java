@@ -51,11 +51,24 @@ class LinksIT extends DifferentialCases {
     @Override
     Map<String, Executable> fixedCases() {
         return Map.of(
+                "round-trip",
+                this::checkRoundTrip,
                 "deep-queue",
                 () -> checkFullLink("delay=20ms:up.rate=@"
                         + Path.of("../docs/examples/traces/random-walk.trace")
                                 .toAbsolutePath()
                                 .normalize() + ":up.queue=256k"));
+    }
+
+    /** Each direction takes the delay, and the time of one frame at the link's rate. */
+    private void checkRoundTrip() throws Exception {
+        CommandResult result = fizeau(
+                "run --suites roundtrip --transports tcp-nio,aeron-udp --sizes 1000 --impair delay=10ms:rate=2mbit -- -w 1s -r 2s");
+        Map.of("tcp-nio", 1000 + 4 + 66, "aeron-udp", 1024 + 32 + 42).forEach((transport, frameBytes) -> {
+            double expectedMs = 2 * (10 + frameBytes * 8 / 2e3);
+            assertBetween(
+                    result.where("transport", transport).value("p50") / 1e6, 0.99 * expectedMs, 1.05 * expectedMs);
+        });
     }
 
     @Override

@@ -20,6 +20,7 @@ class TcpGoodputIT extends DifferentialCases {
     @Override
     Map<String, Executable> fixedCases() {
         return Map.of(
+                "short-link", () -> check("tcp-nio", 1000, new DrawnLink(2_000, 20_000, 40_000, 0), ""),
                 "long-link-32", () -> check("tcp-nio", 32, LONG_LINK, " -- -w 5s -r 4s"),
                 "long-link-64", () -> check("tcp-nio", 64, LONG_LINK, " -- -w 5s -r 4s"),
                 "congestion-control", this::checkCongestionControl);
