@@ -1,7 +1,5 @@
 package io.fizeau.results.run;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
-
 /**
  * The TCK result of a transport.
  *
@@ -21,8 +19,7 @@ public record TckOutcome(String verdict, int passed, int failed, int skipped, St
     }
 
     /** Returns whether all applicable tests passed. */
-    @JsonIgnore
-    public boolean isPassed() {
+    public boolean hasPassed() {
         return verdict.equals("PASSED");
     }
 }

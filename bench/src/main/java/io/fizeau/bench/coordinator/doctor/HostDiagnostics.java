@@ -1,6 +1,7 @@
 package io.fizeau.bench.coordinator.doctor;
 
 import io.fizeau.bench.common.pin.CpuPlacement;
+import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostPlatform;
@@ -161,7 +162,14 @@ record HostDiagnostics(Map<String, String> host) {
                                 "none, as in most virtual machines",
                                 "-prof perfnorm does not work here; everything else does")
                         : DiagnosticFinding.ok("hardware counters", displayValue("hardwareCounters")),
-                DiagnosticFinding.ok("JDK", System.getProperty("java.vm.name") + ' ' + Runtime.version()),
+                DiagnosticFinding.ok(
+                        "JDK",
+                        System.getProperty("java.vm.name")
+                                + ' '
+                                + Runtime.version()
+                                + BenchProperties.defaultJava()
+                                        .map(java -> "; forks run on " + java)
+                                        .orElse("")),
                 Object.class.getModule().isOpen("jdk.internal.misc", HostDiagnostics.class.getModule())
                         ? DiagnosticFinding.ok(
                                 "JVM arguments",

@@ -28,8 +28,9 @@ import tools.jackson.core.type.TypeReference;
  * @param name the option that selects the build or the JVM, with its value.
  * @param java the {@code java} executable; empty for the default one.
  * @param plugins the class paths of its plug-ins.
+ * @param remedy what the user can do if the query fails.
  */
-record BuildQuery(String name, String java, String classPath, String plugins) {
+record BuildQuery(String name, String java, String classPath, String plugins, String remedy) {
     private static final long POLL_MS = 100;
 
     /**
@@ -52,7 +53,7 @@ record BuildQuery(String name, String java, String classPath, String plugins) {
                 throw failure(
                         "is incompatible with this build (the " + arguments.get(0) + " query "
                                 + errorSummary(errorFile)
-                                + "): measure each from its own working tree, and compare several runs of both",
+                                + "): " + remedy,
                         null);
             }
             return Json.MAPPER.readValue(response, new TypeReference<Map<String, Object>>() {});

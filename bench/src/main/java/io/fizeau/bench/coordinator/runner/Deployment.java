@@ -1,5 +1,6 @@
 package io.fizeau.bench.coordinator.runner;
 
+import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.engine.GracefulShutdown;
@@ -115,7 +116,11 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
     }
 
     private TckCache tckCache(final BuildInfo build, final Path directory) {
-        return new TckCache(directory, registry(launch), hasOtherLibraries() ? launch.codeHash() : build.jarSha256());
+        return new TckCache(
+                directory,
+                registry(launch),
+                hasOtherLibraries() ? launch.codeHash() : build.jarSha256(),
+                launch.java().isEmpty() ? JdkLocator.defaultExecutable() : launch.java());
     }
 
     private boolean hasOtherLibraries() {
@@ -132,7 +137,10 @@ record Deployment(PlannedVariant variant, ForkLaunch launch, Map<String, Map<Str
         final String name = variant.build().isEmpty()
                 ? "the JVM " + (launch.java().isEmpty() ? "of this build" : launch.java())
                 : "--against " + variant.build();
-        return new BuildQuery(name, launch.java(), launch.classPath(), launch.plugins());
+        final String remedy = variant.build().isEmpty()
+                ? "compile each plug-in for that Java, or select another with --java"
+                : "measure each from its own working tree, and compare several runs of both";
+        return new BuildQuery(name, launch.java(), launch.classPath(), launch.plugins(), remedy);
     }
 
     private static Transports registry(final ForkLaunch launch) {

@@ -293,8 +293,8 @@ public record Plugin(String path, List<Path> classPath, Map<String, BenchmarkLis
         final Path log = project.resolve("target/fizeau-maven.log");
         final ProcessBuilder builder = new ProcessBuilder(
                 maven, "-B", "-q", MAVEN_GOAL, "-DincludeScope=runtime", "-Dmdep.outputFile=" + classPathFile);
-        if (BenchProperties.defaultJava()
-                .isEmpty()) { // otherwise Maven finds that older Java, on which the plug-in must run
+        // Otherwise Maven finds the user's older Java, on which the plug-in must run.
+        if (BenchProperties.defaultJava().isEmpty()) {
             builder.environment().putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
         }
         final Process process = builder.directory(project.toFile())

@@ -22,6 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.openjdk.jmh.util.Utils;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -31,13 +32,14 @@ import tools.jackson.core.JacksonException;
  * @param directory the cache directory; created on the first write.
  * @param transports the transports of the build, including its plug-ins.
  * @param jarSha256 the hash of the build's jar.
+ * @param java the executable that runs the TCK.
  */
-public record TckCache(Path directory, Transports transports, String jarSha256) {
+public record TckCache(Path directory, Transports transports, String jarSha256, String java) {
     private static final int FILE_NAME_HASH_BYTES = 12;
 
-    /** Creates a cache for this build. */
+    /** Creates a cache for this build and JVM. */
     public TckCache(final Path directory) {
-        this(directory, Transports.installed(), BuildInfo.currentJarSha256());
+        this(directory, Transports.installed(), BuildInfo.currentJarSha256(), Utils.getCurrentJvm());
     }
 
     Optional<TckOutcome> find(final String spec) {
@@ -47,7 +49,7 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
         }
         try {
             return Optional.of(Json.MAPPER.readValue(Files.readString(file), TckOutcome.class))
-                    .filter(TckOutcome::isPassed);
+                    .filter(TckOutcome::hasPassed);
         } catch (final IOException | JacksonException e) {
             return Optional.empty();
         }
@@ -59,7 +61,7 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
             return;
         }
         try {
-            if (result.isPassed()) {
+            if (result.hasPassed()) {
                 GitIgnore.createDirectories(directory);
                 AtomicFile.write(file(spec), Json.MAPPER.writeValueAsBytes(result));
             } else {
@@ -77,8 +79,9 @@ public record TckCache(Path directory, Transports transports, String jarSha256) 
 
     private Path file(final String spec) {
         final MessageDigest digest = BuildInfo.sha256();
-        digest.update((jarSha256 + ' ' + Runtime.version() + ' ' + ServerSpecs.client(transports.resolve(spec)))
-                .getBytes(StandardCharsets.UTF_8));
+        digest.update(
+                (jarSha256 + ' ' + java + ' ' + Runtime.version() + ' ' + ServerSpecs.client(transports.resolve(spec)))
+                        .getBytes(StandardCharsets.UTF_8));
         // Includes only the plug-ins that provide the transport or its layers.
         for (final Object component : components(spec)) {
             if (SimpleTransportAdapter.providerClass(component).getClassLoader() instanceof PluginLoader plugin) {

@@ -68,7 +68,7 @@ class BuildQueryTest {
             """.formatted(CHILD_LIFETIME_S, lastStatement));
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, source.toString()))
                 .isZero();
-        return new BuildQuery("--against other.jar", "", directory.toString(), "")
+        return new BuildQuery("--against other.jar", "", directory.toString(), "", "")
                 .execute(timeoutS, tests::add, List.of("tck", "x"));
     }
 }

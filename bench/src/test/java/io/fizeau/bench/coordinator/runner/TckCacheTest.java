@@ -23,16 +23,18 @@ class TckCacheTest {
 
     @BeforeEach
     void open() {
-        cache = new TckCache(directory, Transports.installed(), "0123abcd");
+        cache = new TckCache(directory, Transports.installed(), "0123abcd", "java25");
     }
 
     @Test
     void shouldCachePassedResult() {
         cache.store("tcp-nio", PASSED);
 
-        assertThat(new TckCache(directory, Transports.installed(), "0123abcd").find("tcp-nio"))
+        assertThat(new TckCache(directory, Transports.installed(), "0123abcd", "java25").find("tcp-nio"))
                 .contains(PASSED);
-        assertThat(new TckCache(directory, Transports.installed(), "another").find("tcp-nio"))
+        assertThat(new TckCache(directory, Transports.installed(), "0123abcd", "java17").find("tcp-nio"))
+                .isEmpty();
+        assertThat(new TckCache(directory, Transports.installed(), "another", "java25").find("tcp-nio"))
                 .isEmpty();
     }
 

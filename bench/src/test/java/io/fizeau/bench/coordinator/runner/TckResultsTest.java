@@ -42,7 +42,7 @@ class TckResultsTest {
         List<String> tested = new ArrayList<>();
         try (GracefulShutdown shutdown = new GracefulShutdown()) {
             TckResults results = new TckResults(
-                    new TckCache(directory, registry, "0123"),
+                    new TckCache(directory, registry, "0123", "java"),
                     new SweepProgress(new Terminal(
                             new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8),
                             false,
