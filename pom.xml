@@ -479,6 +479,7 @@
                   <exclude>META-INF/MANIFEST.MF</exclude>
                   <exclude>META-INF/versions/*/OSGI-INF/MANIFEST.MF</exclude>
                   <exclude>META-INF/maven/**</exclude>
+                  <exclude>io/fizeau/**/package-info.class</exclude>
                   <!-- A library's licence would read as that of the whole jar. The release archive has them all. -->
                   <exclude>LICENSE*</exclude>
                   <exclude>THIRD-PARTY</exclude>
@@ -873,7 +874,7 @@
         <!-- `processing` is excluded, because it warns about every annotation that no processor claims. -->
         <lint>-Xlint:all,-processing</lint>
         <!-- Style checks that this code does not follow. -->
-        <errorprone.off>-Xep:AnnotateFormatMethod:OFF -Xep:BoxingComparator:OFF -Xep:ExposedPrivateType:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ReferenceEquality:OFF</errorprone.off>
+        <errorprone.off>-Xep:AnnotateFormatMethod:OFF -Xep:BoxingComparator:OFF -Xep:ExposedPrivateType:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ReferenceEquality:OFF -Xep:UnnamedVariable:OFF</errorprone.off>
         <errorprone>-Xplugin:ErrorProne ${errorprone.off} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.*</errorprone>
       </properties>
       <build>

@@ -16,6 +16,8 @@
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
+    <!-- Forks on JDK 17 load the plug-ins and benchmarks of the tests. -->
+    <maven.compiler.testRelease>17</maven.compiler.testRelease>
     <!-- Selects no garbage collector: forks inherit these options, and variants select their own. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <!-- Above the default, because the multi-host tests are idle most of the time. -->
@@ -101,6 +103,12 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- The compiler warns about the annotations of the studies' classes without it. -->
+    <dependency>
+      <groupId>com.google.auto.service</groupId>
+      <artifactId>auto-service-annotations</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -123,7 +124,7 @@ final class JsonFile {
         } catch (final UnexpectedEndOfInputException e) {
             throw file.invalid("is truncated: the JSON ends unexpectedly in line " + lineNumber(e), e);
         } catch (final JacksonIOException e) {
-            throw unreadable(file, e.getCause());
+            throw unreadable(file, Objects.requireNonNull(e.getCause()));
         } catch (final JacksonException e) {
             throw file.invalid(isText(head) ? syntaxMessage(head, e) : notTextMessage(file), e);
         } catch (final IOException e) {

@@ -243,7 +243,7 @@ public final class RunParts {
         for (final List<JsonNode> entries : groupElements(manifests, VARIANTS, "name")) {
             final ObjectNode variant = shallowCopy(entries.get(0));
             shareJvms(variant, entries);
-            merged.add(variant.<ObjectNode>set(TRANSPORTS, transports(entries)));
+            merged.add(variant.set(TRANSPORTS, transports(entries)));
         }
         return merged;
     }

@@ -2,7 +2,6 @@ package io.fizeau.results.report;
 
 import java.io.BufferedReader;
 import java.io.File;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -18,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -188,7 +188,7 @@ final class Chromium implements AutoCloseable {
                     } else {
                         call.complete(message);
                     }
-                } catch (final IOException e) {
+                } catch (final JacksonException e) {
                     pendingCalls.values().forEach(call -> call.completeExceptionally(e));
                 }
                 parts.setLength(0);

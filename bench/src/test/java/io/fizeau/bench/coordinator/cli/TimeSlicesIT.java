@@ -134,7 +134,7 @@ class TimeSlicesIT {
             assertThat(fizeau.err()).contains("The run was suspended");
         }
 
-        assertThat(RunReader.manifestJson(run().files()).path("forks").findValuesAsText("startedAt"))
+        assertThat(RunReader.manifestJson(run().files()).path("forks").findValuesAsString("startedAt"))
                 .hasSize(2)
                 .allSatisfy(time -> assertThat(Instant.parse(time)).isAfter(resumed));
     }

@@ -49,7 +49,7 @@ class RedactionTest {
                 "{\"lab\": \"lab\", \"transport\": \"tcp-nio?dir=/home/alice/x\", \"score\": 0.12345678901234567890, \"n\": [\"x lab\"]}");
         assertThat(json.replaceAll("\\s", ""))
                 .isEqualTo(
-                        "{\"lab\":\"<host>\",\"transport\":\"tcp-nio?dir=~/x\",\"score\":0.1234567890123456789,\"n\":[\"x<host>\"]}");
+                        "{\"lab\":\"<host>\",\"transport\":\"tcp-nio?dir=~/x\",\"score\":0.12345678901234567890,\"n\":[\"x<host>\"]}");
         assertThat(Redaction.ofSecrets(List.of()).redactJson("{ }")).isEqualTo("{ }");
     }
 

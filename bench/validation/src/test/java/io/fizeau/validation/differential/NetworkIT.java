@@ -10,7 +10,6 @@ import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.transports.link.impair.LinkDirection;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -249,12 +248,8 @@ class NetworkIT extends DifferentialCases {
 
     private static double iperf3Mbit(NamespaceHosts hosts, int warmUpSeconds, int seconds) {
         hosts.on(2, "iperf3 --server --one-off --daemon; until ss -ltn | grep -q :5201; do sleep 0.1; done");
-        try {
-            JsonNode report = new ObjectMapper()
-                    .readTree(hosts.on(1, "iperf3 --json -c 10.79.0.2 --omit " + warmUpSeconds + " -t " + seconds));
-            return report.at("/end/sum_received/bits_per_second").asDouble() / 1e6;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        JsonNode report = new ObjectMapper()
+                .readTree(hosts.on(1, "iperf3 --json -c 10.79.0.2 --omit " + warmUpSeconds + " -t " + seconds));
+        return report.at("/end/sum_received/bits_per_second").asDouble() / 1e6;
     }
 }
