@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whether a transport is available depends on the JDK of its forks, and not on the one that runs Fizeau. */
+/** Whether a transport is available depends on the JDK of its forks, and not on the user's default. */
 @Tag("hosts")
 class OtherJdkIT {
     @TempDir
@@ -25,16 +25,16 @@ class OtherJdkIT {
         "25, 17, tcp-blocking?threads=virtual, 2, virtual threads need JDK 21 or later",
         "17, 17, tcp-blocking?threads=virtual, 2, virtual threads need JDK 21 or later"
     })
-    void shouldAskTheJdkOfTheForks(String ofFizeau, String ofForks, String spec, int status, String text)
+    void shouldAskTheJdkOfTheForks(String ofUser, String ofForks, String spec, int status, String text)
             throws Exception {
-        String java = executable(ofFizeau);
+        String defaultJava = "-Dfizeau.defaultJava=" + executable(ofUser);
         String[] arguments = {
             "run", "--dry-run", "--suites", "roundtrip", "--java", executable(ofForks), "--transports", spec
         };
         try (FizeauProcess fizeau = FizeauProcess.start(
                 home,
                 command -> {
-                    command.set(0, java);
+                    command.add(1, defaultJava);
                     return new ProcessBuilder(command);
                 },
                 arguments)) {
