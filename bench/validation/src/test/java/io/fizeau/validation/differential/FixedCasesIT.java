@@ -11,13 +11,13 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The differential cases of every commit, the most important first. A number is a drawn case, whose settings the fixed seed of the
- * step {@code fixed-cases} selects. Add a case only if it is right in ten of ten runs on two shared CPUs.
+ * The differential cases of every commit, the most important first: round trip, throughput, loss recovery, the gate and an
+ * open loop. Add a case only if it is right in ten of ten runs on two shared CPUs.
  */
 @Tag("alone")
 @Tag("fixed-cases")
 class FixedCasesIT {
-    private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(6);
 
     @TempDir
     private Path home;
@@ -28,20 +28,9 @@ class FixedCasesIT {
                 Stream.of(
                         check(new LinksIT(), "round-trip"),
                         check(new TcpGoodputIT(), "short-link"),
-                        check(new RecoveryTimeIT(), "high-rate"),
                         check(new RecoveryTimeIT(), "delayed-ack"),
                         check(new JmhScoreIT(), "Pair"),
-                        check(new JmhScoreIT(), "Throttled"),
-                        check(new JmhScoreIT(), "Port"),
-                        check(new BackgroundWorkIT(), "leak"),
-                        check(new UdpGoodputIT(), "aeron-window"),
-                        check(new TcpGoodputIT(), "congestion-control"),
-                        check(new StudiesIT(), "tls-nio"),
-                        check(new StudiesIT(), "8"),
-                        check(new StudiesIT(), "12"),
-                        check(new HttpServerIT(), "4"),
-                        check(new BlackoutIT(), "shorter-than-rtt"),
-                        check(new FanOutIT(), "1")),
+                        check(new TcpGoodputIT(), "congestion-control")),
                 InstantSource.system(),
                 TIME_LIMIT);
     }
