@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The differential cases of every commit, the most important first: round trip, throughput, loss recovery, the gate and an
- * open loop. Add a case only if it is right in ten of ten runs on two shared CPUs.
+ * open loop. Add a case only if ten runs on two shared CPUs never find it wrong.
  */
 @Tag("alone")
 @Tag("fixed-cases")
