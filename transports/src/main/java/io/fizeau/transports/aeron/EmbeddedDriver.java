@@ -96,7 +96,8 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
         final Function<String, ThreadFactory> threadFactoryForRole =
                 name -> context.threads(new ThreadRole(name, networkThreadKind, idleMode == IdleMode.SPIN));
         // An INVOKER driver must have no threads.
-        return AeronReleases.withoutAsyncExecutor(new MediaDriver.Context())
+        return AeronReleases.newContext(
+                        context.threads(new ThreadRole("resources", ThreadRoleKind.HOUSEKEEPING, false)))
                 .printConfigurationOnStart(false)
                 .errorHandler(new DriverErrorHandler(context.errors(), directory, config))
                 .threadingMode(config.threadingMode())

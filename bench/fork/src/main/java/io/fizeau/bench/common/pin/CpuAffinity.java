@@ -61,6 +61,17 @@ public final class CpuAffinity {
         }
     }
 
+    /** Loads JNA, if threads can be pinned. Its cleaner thread joins the thread group of the first caller. */
+    static void load() {
+        try {
+            if (HostPlatform.isLinux()) {
+                AffinityCalls.initialize();
+            }
+        } catch (final LinkageError ignored) {
+            // Each call of set reports it.
+        }
+    }
+
     /** Returns whether a thread can be pinned to a CPU. Blocks briefly, and leaves the caller's affinity unchanged. */
     static boolean isAvailable(final int cpu) {
         return CompletableFuture.supplyAsync(
@@ -81,6 +92,8 @@ public final class CpuAffinity {
         }
 
         private AffinityCalls() {}
+
+        static void initialize() {}
 
         /** Sets the affinity mask. Thread ID 0 means the calling thread. */
         static native int sched_setaffinity(int threadId, NativeLong maskBytes, long[] mask) throws LastErrorException;

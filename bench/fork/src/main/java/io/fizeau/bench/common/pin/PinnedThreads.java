@@ -67,6 +67,7 @@ public final class PinnedThreads implements ThreadFactory {
 
     @Override
     public Thread newThread(final Runnable task) {
+        CpuAffinity.load(); // outside the node's group, where JNA's thread would count as the transport's
         final ThreadRole role = ThreadRole.of(task);
         final CpuSet affinity = driverCpus.serves(role) ? driverCpus.acquire(role) : cpus;
         final Thread thread = newThread(task, affinity, pinnedTask -> new Thread(group, pinnedTask));
