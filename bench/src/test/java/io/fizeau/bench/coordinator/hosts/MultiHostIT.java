@@ -141,7 +141,7 @@ class MultiHostIT {
 
     @ParameterizedTest
     @CsvSource({
-        "rm $dir/jdk && mount -t tmpfs none /usr/lib/jvm, on box1: no Java 17 or newer was found",
+        "rm $dir/jdk && mount -t tmpfs none /usr/lib/jvm, on box1: no JDK 25 or newer was found",
         "mount -t tmpfs -o size=9m none $dir/box1, on box1: .*No space left on device",
         "rm $dir/key.pub && touch $dir/key.pub, cannot log in to box1 by ssh: .*Permission denied"
     })
