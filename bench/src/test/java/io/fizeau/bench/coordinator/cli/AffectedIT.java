@@ -173,7 +173,7 @@ class AffectedIT {
                 .doesNotContain("not measured");
     }
 
-    @Tag("ci")
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(strings = {"--affected", "--threshold=100%"})
     void shouldStayUndecidedWithoutARenamedBenchmark(String option) throws Exception {

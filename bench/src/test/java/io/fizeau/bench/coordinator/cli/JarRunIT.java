@@ -175,7 +175,7 @@ class JarRunIT {
                 .doesNotContain("--adaptive");
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldReportTheMethodsAndCountersOfAGroup() throws Exception {
         run("run JARS/new.jar --against JARS/old.jar --rounds 1 -- pair" + SHORT_FORKS, 0);
@@ -293,7 +293,7 @@ class JarRunIT {
     }
 
     /** A script stands in for Maven, and resolves every artifact to one of the jars. */
-    @Tag("ci")
+    @Tag("release")
     @ParameterizedTest
     @CsvSource({"old.jar, base used old.jar", "bare.jar, this is an A/A test"})
     void shouldStateWhetherAReplacedLibraryRan(String library, String statement) throws Exception {

@@ -44,6 +44,7 @@ class ManagedProcessIT {
     }
 
     @Test
+    @Tag("release")
     void shouldCompareTheCommandsOfTwoVariants() throws IOException, InterruptedException {
         Path file = Files.writeString(home.resolve("servers.yaml"), """
                 plugin: EchoPlugin.jar
