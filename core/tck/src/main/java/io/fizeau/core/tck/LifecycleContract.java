@@ -48,7 +48,10 @@ interface LifecycleContract extends ContractContext {
             assumeGuarantees(config, Guarantee.CONNECTED);
             final LocalTckServer closedServer = fixture()
                     .startLocalServer(
-                            config.serverMode(), SendMode.EACH, false, ReleasedPorts.assign(fixture().freeAddress(config.serverMode())));
+                            config.serverMode(),
+                            SendMode.EACH,
+                            false,
+                            ReleasedPorts.assign(fixture().freeAddress(config.serverMode())));
             if (fixture().hasManagedProcess()) {
                 closedServer.close();
             } else {
@@ -268,7 +271,10 @@ interface LifecycleContract extends ContractContext {
     private Address unboundAddress(final TckConfig config) {
         final TckServer server = fixture()
                 .startLocalServer(
-                        config.serverMode(), SendMode.EACH, false, ReleasedPorts.assign(fixture().freeAddress(config.serverMode())));
+                        config.serverMode(),
+                        SendMode.EACH,
+                        false,
+                        ReleasedPorts.assign(fixture().freeAddress(config.serverMode())));
         final Address address = server.address();
         server.close();
         return address;
