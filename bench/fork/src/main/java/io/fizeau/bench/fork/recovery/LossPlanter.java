@@ -41,7 +41,10 @@ public final class LossPlanter {
     private static final double STEADY_TOLERANCE = 0.1;
     private static final long MIN_TOLERANCE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** How long before the loss the link is asked for it, so that the request does not delay the message that is hit. */
+    /**
+     * The time for asking the link for a loss, which blocks the sender. A round trip more passes before the loss, so that the messages
+     * which that has delayed are not taken for its victims.
+     */
     private static final long NOTICE_NS = TimeUnit.MILLISECONDS.toNanos(15);
 
     private final ScheduledLoad loop;
@@ -204,7 +207,7 @@ public final class LossPlanter {
     }
 
     private PlantedLoss loseInStream(final LossPattern pattern, final int packets) {
-        final long startNs = loop.nextIntendedNs() + (NOTICE_NS / intervalNs + 1) * intervalNs;
+        final long startNs = loop.nextIntendedNs() + ((NOTICE_NS + maxSteadyLatencyNs) / intervalNs + 1) * intervalNs;
         // A schedule rounds its times, so the loss starts just before the message.
         final PlantedLoss loss = footprint.loss(pattern, packets, startNs - 1);
         link.plant(loss);
