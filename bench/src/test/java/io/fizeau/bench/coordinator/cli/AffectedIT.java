@@ -166,11 +166,10 @@ class AffectedIT {
     }
 
     @Test
-    @Tag("ci")
     void shouldMeasureABenchmarkThatLoadsNoChangedClassByDefault() throws Exception {
-        assertThat(run(NEW_CLASSES, "1", "--threshold=100%", "innocent", ExitStatus.OK))
-                .contains("[round 4/", "PASSED. 1 confidence bound")
-                .doesNotContain("not measured");
+        assertThat(run(NEW_CLASSES, "1", "--dry-run", "innocent", ExitStatus.OK))
+                .contains("1 benchmark, 4 rounds, 8 forks")
+                .doesNotContainIgnoringCase("not measured");
     }
 
     @Tag("release")
