@@ -97,7 +97,7 @@ record EmbeddedDriver(MediaDriver driver, DriverDirectory directory) implements 
                 name -> context.threads(new ThreadRole(name, networkThreadKind, idleMode == IdleMode.SPIN));
         // An INVOKER driver must have no threads.
         return AeronReleases.newContext(
-                        context.threads(new ThreadRole("resources", ThreadRoleKind.HOUSEKEEPING, false)))
+                        context.threads(new ThreadRole("native-resource-agent", ThreadRoleKind.HOUSEKEEPING, false)))
                 .printConfigurationOnStart(false)
                 .errorHandler(new DriverErrorHandler(context.errors(), directory, config))
                 .threadingMode(config.threadingMode())

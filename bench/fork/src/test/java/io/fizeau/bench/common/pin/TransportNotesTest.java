@@ -21,8 +21,8 @@ class TransportNotesTest {
     @CsvSource({
         "aeron-udp?driverThreading=invoker&driverIdle=spin, invoker, , 0, none",
         "aeron-udp?driverThreading=shared+crc32c, shared, , 1, 1 shared",
-        "aeron-udp?driverThreading=shared-network&driverIdle=spin, shared-network, 1, 1, 1 conductor; 1 resources; 1 shared-network spinning",
-        "aeron-udp?driverThreading=dedicated, dedicated, 2, 2, 1 conductor; 1 receiver spinning; 1 resources; 1 sender spinning",
+        "aeron-udp?driverThreading=shared-network&driverIdle=spin, shared-network, 1, 1, 1 conductor; 1 native-resource-agent; 1 shared-network spinning",
+        "aeron-udp?driverThreading=dedicated, dedicated, 2, 2, 1 conductor; 1 native-resource-agent; 1 receiver spinning; 1 sender spinning",
         "aeron-ipc, shared, , 0, 1 shared",
         "tcp-nio?threading=internal, , , 1, 1 event-loop"
     })
