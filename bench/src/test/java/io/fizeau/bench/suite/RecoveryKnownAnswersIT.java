@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares recovery times with what the RFC or the documented setting predicts. The link's delay and the protocol's timers
@@ -63,6 +64,15 @@ class RecoveryKnownAnswersIT extends ImpairedJmhRuns {
 
         assertThat(rows.get("recovery:extraBytes")).isLessThan(256 / 4);
         assertThat(notes.get("link.toServer.lostByDropList")).isEqualTo("0");
+    }
+
+    /** The delay is as short as the time that the harness needs to plant the loss. */
+    @ParameterizedTest
+    @ValueSource(strings = {"aeron-udp", "tcp-nio"})
+    void shouldDelayAReorderedMessageByTwoSendIntervals(String transport) throws Exception {
+        measure("transport=" + transport + " pattern=reorder");
+
+        assertThat(rows.get("recovery:time") / NS_PER_MS).isCloseTo(2, withinPercentage(25));
     }
 
     private void measure(String params) throws Exception {
