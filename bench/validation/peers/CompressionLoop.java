@@ -19,8 +19,8 @@ import java.util.zip.Inflater;
 import net.jpountz.lz4.LZ4Factory;
 
 /**
- * Prints the goodput of a compressed TCP stream, divided by that of a plain one. It limits the rate of the loopback device, so it
- * needs a network namespace of its own.
+ * Prints the goodput of a compressed TCP stream, divided by that of a plain one, and the latter's share of the link. It
+ * limits the rate of the loopback device, so it needs a network namespace of its own.
  *
  * <p>The arguments are lz4, zstd or deflate, the level, the file with the data, the length of a message, and the rate in bit/s.
  */
@@ -55,11 +55,16 @@ final class CompressionLoop {
         Algorithm algorithm = algorithm(args[0], Integer.parseInt(args[1]));
         Host.pin("serverCpu");
         double[] speedups = new double[ROUNDS];
+        double[] utilisations = new double[ROUNDS];
         for (int round = -1; round < ROUNDS; round++) { // the first one warms up
-            speedups[Math.max(0, round)] = rate(algorithm, messages) / rate(new Algorithm(copy, copy), messages);
+            double compressed = rate(algorithm, messages);
+            double plain = rate(new Algorithm(copy, copy), messages);
+            speedups[Math.max(0, round)] = compressed / plain;
+            utilisations[Math.max(0, round)] = plain * 1e9 * bytes * Byte.SIZE / bitsPerSecond;
         }
         Arrays.sort(speedups);
-        System.out.println("speedup " + speedups[ROUNDS / 2]);
+        Arrays.sort(utilisations);
+        System.out.println("speedup " + speedups[ROUNDS / 2] + " utilisation " + utilisations[ROUNDS / 2]);
     }
 
     private static Algorithm algorithm(String name, int level) {

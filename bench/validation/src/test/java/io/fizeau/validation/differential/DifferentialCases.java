@@ -217,6 +217,11 @@ abstract class DifferentialCases {
                 .isLessThanOrEqualTo(limit);
     }
 
+    /** Marks the case as undecided, unless a later assertion finds it wrong. */
+    final void leaveUndecided() {
+        isUndecided = true;
+    }
+
     private void requirePrecision(double lowRatio, double highRatio) {
         System.out.println("  ratio to the reference: " + text(lowRatio) + " to " + text(highRatio));
         isUndecided |= !(lowRatio > 1 - MAX_HIDDEN_ERROR && highRatio < 1 + MAX_HIDDEN_ERROR);

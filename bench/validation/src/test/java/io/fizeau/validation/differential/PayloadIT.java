@@ -9,12 +9,15 @@ import io.fizeau.validation.peer.CodecPeer.CodecCosts;
 import io.fizeau.validation.peer.DirectLoop;
 import io.fizeau.validation.peer.Peer;
 import io.fizeau.validation.peer.PeerLoad;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
@@ -31,6 +34,9 @@ class PayloadIT extends DifferentialCases {
     private static final int SAMPLE_COUNT = 5;
     private static final int HEADER_BYTES = 32;
     private static final double TOLERANCE = 1.25;
+
+    /** The headers and acknowledgements of a stream that fills the link take less than the rest. */
+    private static final double MIN_UTILISATION = 0.85;
 
     /** The end of the search for the break-even, and so only a lower bound of it. */
     private static final double MAX_MBIT = 10_000;
@@ -92,6 +98,19 @@ class PayloadIT extends DifferentialCases {
     }
 
     /** Compression must win on a link that is slower than the break-even, and lose on one that is faster. */
+    /** Leaves the case undecided if the CPU limits the reference's plain stream, which then says nothing about a link of that rate. */
+    private OptionalDouble speedup(DirectLoop loop, String arguments, double mbit) throws IOException {
+        double[] result =
+                loop.runOnce("unshare -rn", arguments + Math.round(1e6 * mbit), "^speedup (\\S+) utilisation (\\S+)");
+        System.out.printf(
+                Locale.ROOT, "  at %.0f Mbit/s: speedup %.2f, utilisation %.2f%n", mbit, result[0], result[1]);
+        if (result[1] < MIN_UTILISATION) {
+            leaveUndecided();
+            return OptionalDouble.empty();
+        }
+        return OptionalDouble.of(result[0]);
+    }
+
     private void checkCompression(SplittableRandom random, String algorithm) throws Exception {
         int bytes = (int) logUniform(random, 1_024, 60_000);
         int level = random.nextInt(1, algorithm.equals("zstd") ? 20 : 10);
@@ -104,9 +123,15 @@ class PayloadIT extends DifferentialCases {
         System.out.println("  break-even: " + Math.round(mbit) + " Mbit/s");
         try (DirectLoop loop = new DirectLoop(home, "CompressionLoop", Peer.libraries("lz4", "zstd"), "", 0)) {
             String arguments = algorithm + ' ' + level + ' ' + file + ' ' + bytes + ' ';
-            double below = loop.runOnce("unshare -rn", arguments + Math.round(1e6 * mbit / TOLERANCE), "speedup");
-            double above = loop.runOnce("unshare -rn", arguments + Math.round(1e6 * mbit * TOLERANCE), "speedup");
-            assertBetween(1, mbit < MAX_MBIT ? above : 0, below);
+            speedup(loop, arguments, mbit / TOLERANCE)
+                    .ifPresent(below ->
+                            assertThat(below).as("the speedup on a slower link").isGreaterThanOrEqualTo(1));
+            if (mbit < MAX_MBIT) {
+                speedup(loop, arguments, mbit * TOLERANCE)
+                        .ifPresent(above -> assertThat(above)
+                                .as("the speedup on a faster link")
+                                .isLessThanOrEqualTo(1));
+            }
         }
         String tool = switch (algorithm) {
             case "lz4" -> "lz4 -c";

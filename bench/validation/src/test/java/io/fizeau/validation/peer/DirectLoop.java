@@ -65,13 +65,13 @@ public final class DirectLoop extends Peer {
 
     /** Runs a program that is no loop, and returns the number that it prints after a label. */
     public double runOnce(String arguments, String label) throws IOException {
-        return runOnce("env", arguments, label);
+        return runOnce("env", arguments, '^' + label + " (\\S+)")[0];
     }
 
-    /** Runs such a program through a command, for example in a network namespace. It can pin its threads as a fork does. */
-    public double runOnce(String wrapper, String arguments, String label) throws IOException {
+    /** Runs such a program through a command, for example in a network namespace. Returns the groups of a pattern in its output. */
+    public double[] runOnce(String wrapper, String arguments, String pattern) throws IOException {
         return java(wrapper, classPath, properties + ' ' + cpuProperties() + " peers." + name + ' ' + arguments)
-                .await('^' + label + " (\\S+)")[0];
+                .await(pattern);
     }
 
     private void warmUpFor(Duration time) throws IOException {
