@@ -118,6 +118,10 @@ abstract class DifferentialCases {
                 assertThat(fixedCases()).containsKey(name);
                 fixedCases().get(name).execute();
             }
+        } catch (Undecided e) {
+            System.out.println("  " + e.getMessage());
+            count(Outcome.UNDECIDED);
+            throw e;
         } catch (TestAbortedException e) {
             System.out.println("  " + e.getMessage());
             assertThat(count(Outcome.REFUSED))
@@ -131,7 +135,7 @@ abstract class DifferentialCases {
         }
         count(isUndecided ? Outcome.UNDECIDED : Outcome.RIGHT);
         if (isUndecided) {
-            throw new TestAbortedException("undecided: noise could hide an error");
+            throw new Undecided("noise could hide an error");
         }
     }
 
@@ -217,9 +221,13 @@ abstract class DifferentialCases {
                 .isLessThanOrEqualTo(limit);
     }
 
-    /** Marks the case as undecided, unless a later assertion finds it wrong. */
-    final void leaveUndecided() {
-        isUndecided = true;
+    /** Ends a case whose reference cannot give a value. */
+    static final class Undecided extends TestAbortedException {
+        private static final long serialVersionUID = 1;
+
+        Undecided(String reason) {
+            super("undecided: " + reason);
+        }
     }
 
     private void requirePrecision(double lowRatio, double highRatio) {

@@ -97,7 +97,9 @@ class FailoverIT extends DifferentialCases {
                 .until(() -> addresses(enter, transport, nodes), found -> found.size() == nodeCount);
         long forkId = nodes.get(0).parent().orElseThrow().pid();
         return client.runOnce(
-                enter, transport + ' ' + 10_000L * timeoutMs + ' ' + forkId + ' ' + String.join(" ", addresses), "gap");
+                        enter,
+                        transport + ' ' + 10_000L * timeoutMs + ' ' + forkId + ' ' + String.join(" ", addresses),
+                        "^gap (\\S+)")[0];
     }
 
     private static List<String> addresses(String enter, String transport, List<ProcessHandle> nodes)

@@ -1,6 +1,7 @@
 package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.fizeau.studies.payload.Codec;
 import io.fizeau.validation.peer.Alternation;
@@ -9,15 +10,12 @@ import io.fizeau.validation.peer.CodecPeer.CodecCosts;
 import io.fizeau.validation.peer.DirectLoop;
 import io.fizeau.validation.peer.Peer;
 import io.fizeau.validation.peer.PeerLoad;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
@@ -98,17 +96,17 @@ class PayloadIT extends DifferentialCases {
     }
 
     /** Compression must win on a link that is slower than the break-even, and lose on one that is faster. */
-    /** Leaves the case undecided if the CPU limits the reference's plain stream, which then says nothing about a link of that rate. */
-    private OptionalDouble speedup(DirectLoop loop, String arguments, double mbit) throws IOException {
-        double[] result =
-                loop.runOnce("unshare -rn", arguments + Math.round(1e6 * mbit), "^speedup (\\S+) utilisation (\\S+)");
-        System.out.printf(
-                Locale.ROOT, "  at %.0f Mbit/s: speedup %.2f, utilisation %.2f%n", mbit, result[0], result[1]);
+    /**
+     * Returns the rate of the link on which a plain stream would equal the compressed one. On a link above that rate, the compressor
+     * limits the latter, and the link must limit the former.
+     */
+    private static double breakEvenMbit(DirectLoop loop, String arguments, double linkMbit) {
+        double[] result = assertDoesNotThrow(() -> loop.runOnce(
+                "unshare -rn", arguments + Math.round(1e6 * linkMbit), "^speedup (\\S+) utilisation (\\S+)"));
         if (result[1] < MIN_UTILISATION) {
-            leaveUndecided();
-            return OptionalDouble.empty();
+            throw new Undecided("the reference fills only " + Math.round(100 * result[1]) + "% of the link");
         }
-        return OptionalDouble.of(result[0]);
+        return Math.min(MAX_MBIT, result[0] * linkMbit);
     }
 
     private void checkCompression(SplittableRandom random, String algorithm) throws Exception {
@@ -123,15 +121,10 @@ class PayloadIT extends DifferentialCases {
         System.out.println("  break-even: " + Math.round(mbit) + " Mbit/s");
         try (DirectLoop loop = new DirectLoop(home, "CompressionLoop", Peer.libraries("lz4", "zstd"), "", 0)) {
             String arguments = algorithm + ' ' + level + ' ' + file + ' ' + bytes + ' ';
-            speedup(loop, arguments, mbit / TOLERANCE)
-                    .ifPresent(below ->
-                            assertThat(below).as("the speedup on a slower link").isGreaterThanOrEqualTo(1));
-            if (mbit < MAX_MBIT) {
-                speedup(loop, arguments, mbit * TOLERANCE)
-                        .ifPresent(above -> assertThat(above)
-                                .as("the speedup on a faster link")
-                                .isLessThanOrEqualTo(1));
-            }
+            assertNearOrWithinSpread(
+                    mbit,
+                    run -> breakEvenMbit(loop, arguments, mbit * TOLERANCE),
+                    reference -> (1 - 1 / TOLERANCE) * reference);
         }
         String tool = switch (algorithm) {
             case "lz4" -> "lz4 -c";
