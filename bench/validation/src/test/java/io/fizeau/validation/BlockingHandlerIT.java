@@ -9,6 +9,8 @@ import io.fizeau.results.diagnosis.Counter;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.suite.Metrics;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +62,8 @@ class BlockingHandlerIT extends KnownAnswers {
     @ParameterizedTest
     @ValueSource(ints = {1, 16})
     void shouldNotQueueTheUnaryCallsOfGrpc(final int connections) throws Exception {
+        Files.createSymbolicLink(
+                home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
         verify(() -> {
             final KnownAnswerRun run = runOnce(
                     openLoop("grpc?rpc=unary", 1_000),

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
  * Checks that a layer which spins for 500 ns longer in each send raises the median round-trip time by that
  * amount. It is an ordinary comparison of two transports, and reads the stored results.
  *
- * <p>The test uses {@code inproc}, whose round-trip time is shorter than the added delay.
+ * <p>The test uses {@code aeron-ipc}, whose round trip is about as long as the added delay. A change of the host's core-to-core
+ * latency adds as much, so both rows must be time-sliced.
  */
 class BurnLayerIT extends KnownAnswers {
     private static final int SPIN_NS = 500;
@@ -18,7 +19,7 @@ class BurnLayerIT extends KnownAnswers {
     private static final int BASELINE_SPIN_NS = 500;
 
     private static final int TOLERANCE_NS = 50;
-    private static final String SPEC = "inproc+burn?ns=";
+    private static final String SPEC = "aeron-ipc+burn?ns=";
     /** The cache lines of a connection's rings change its RTT by up to 60 ns, so several forks are sampled. */
     private static final int FORK_PAIRS = 10;
 
@@ -40,7 +41,7 @@ class BurnLayerIT extends KnownAnswers {
         return List.of(Expectation.within(SPIN_NS, TOLERANCE_NS, "ns")
                 .withSensitivity(StallSensitivity.ROBUST)
                 .evaluate(
-                        "increase of the closed-loop p50 over inproc",
+                        "increase of the closed-loop p50 over aeron-ipc",
                         p50Ns(run, candidate) - baselineNs,
                         "over " + FORK_PAIRS + " rounds, from " + Expectation.format(baselineNs, "ns")));
     }

@@ -48,7 +48,7 @@ class JarRunIT {
             public void planted(Opaque params) {
                 if (!params.transport.equals("a,b c") || params.variant != 7 || System.getProperty("declared") == null
                         || Boolean.getBoolean("replaced") == Boolean.getBoolean("given")
-                        || Demo.class.getResource("/com/fasterxml/jackson/databind/JsonNode.class") != null) {
+                        || Demo.class.getResource("/tools/jackson/databind/JsonNode.class") != null) {
                     throw new AssertionError();
                 }
                 spin(Library.work());
