@@ -49,6 +49,7 @@ class DeliveryFaultsIT {
     /** With one message in flight per connection, there is nothing to swap. */
     private static final Set<String> ONE_IN_FLIGHT = Set.of(
             "RoundTripBenchmark.closed",
+            "ColdStartBenchmark.first",
             "SecurityBenchmark.closed",
             "CodecBenchmark.echoed",
             "ConnectionBenchmark.echoed");

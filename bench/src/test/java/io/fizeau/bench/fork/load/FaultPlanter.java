@@ -47,7 +47,9 @@ public final class FaultPlanter {
 
             private ConnectionHandler register(ConnectionHandler handler) {
                 PlantingHandler planting = new PlantingHandler(handler);
-                handlers.add(planting);
+                if (fault == SingleFault.SWAP) { // a cold start opens thousands of connections, and has no swap
+                    handlers.add(planting);
+                }
                 return planting;
             }
 
