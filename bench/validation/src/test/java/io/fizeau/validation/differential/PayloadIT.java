@@ -95,7 +95,6 @@ class PayloadIT extends DifferentialCases {
         }
     }
 
-    /** Compression must win on a link that is slower than the break-even, and lose on one that is faster. */
     /**
      * Returns the rate of the link on which a plain stream would equal the compressed one. On a link above that rate, the compressor
      * limits the latter, and the link must limit the former.
