@@ -75,6 +75,8 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
     /** The change between the halves of an iteration that counts as drift, relative to the recovery time plus one RTT. */
     private static final double MAX_DRIFT = 0.1;
 
+    private static final int MIN_TIME_PER_JITTER = 3;
+
     /** The transport's spec string. */
     @Param({"tcp-nio", "aeron-udp"})
     public String transport;
@@ -187,6 +189,7 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
                 recover();
             }
             drift(recoveries).ifPresent(partReport::add);
+            belowResolution(recoveries).ifPresent(partReport::add);
             measuredIterations++;
         }
         fixture.notes().recordThreads();
@@ -209,6 +212,21 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
                 .withoutWarmUpCheck() // the check for drift replaces it
                 .withSequence(typical.events())
                 .publish();
+    }
+
+    /** Only a loss that delays a message by more than the jitter counts, so a shorter recovery would come out too long. */
+    static Optional<ForkFinding> belowResolution(final List<Recovery> losses) {
+        final long timeNs = median(losses, Recovery::timeNs).timeNs();
+        final long jitterNs = median(losses, Recovery::jitterNs).jitterNs();
+        return timeNs >= MIN_TIME_PER_JITTER * jitterNs
+                ? Optional.empty()
+                : Optional.of(new ForkFinding(
+                        "RECOVERY_BELOW_JITTER",
+                        ForkImpact.DISTORTION,
+                        "recovery below the jitter",
+                        "a recovery of " + NumberFormats.duration((double) timeNs)
+                                + " cannot be told from the latency's jitter of "
+                                + NumberFormats.duration((double) jitterNs) + ": lower --rates"));
     }
 
     static boolean needsMoreLosses(final List<Recovery> losses) {

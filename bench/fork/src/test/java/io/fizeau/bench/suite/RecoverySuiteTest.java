@@ -61,6 +61,12 @@ class RecoverySuiteTest {
                 .isPresent();
     }
 
+    @Test
+    void shouldRejectARecoveryThatTheJitterCouldExplain() {
+        assertThat(LossRecoveryBenchmark.belowResolution(recoveries(1, 1, 9))).isPresent();
+        assertThat(LossRecoveryBenchmark.belowResolution(recoveries(1, 2, 2))).isEmpty();
+    }
+
     private static Optional<ForkFinding> driftOfAnIteration(IntToLongFunction timeMs) {
         List<Recovery> losses = new ArrayList<>();
         while (LossRecoveryBenchmark.needsMoreLosses(losses)) {
@@ -71,7 +77,7 @@ class RecoverySuiteTest {
 
     private static List<Recovery> recoveries(long... timesMs) {
         return LongStream.of(timesMs)
-                .mapToObj(ms -> new Recovery(ms * 1_000_000, 20_000_000, 1, 0, List.of()))
+                .mapToObj(ms -> new Recovery(ms * 1_000_000, 20_000_000, 500_000, 1, 0, List.of()))
                 .toList();
     }
 }

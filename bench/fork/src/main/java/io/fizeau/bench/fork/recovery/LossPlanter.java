@@ -147,8 +147,8 @@ public final class LossPlanter {
                 return recovery.get();
             }
         }
-        throw failure("the link did not apply the pattern: " + MAX_ATTEMPTS
-                + " losses in a row delayed no message of a steady stream");
+        throw failure(
+                MAX_ATTEMPTS + " losses in a row delayed no message by more than the latency's jitter: lower the rate");
     }
 
     private void reconnect() {

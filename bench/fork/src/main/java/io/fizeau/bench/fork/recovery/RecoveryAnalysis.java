@@ -22,6 +22,7 @@ import java.util.Optional;
 record RecoveryAnalysis(
         MessageFootprint footprint, PlantedLoss loss, List<MessageTimes> messages, List<LinkPacket> packets) {
     private static final long NS_PER_US = 1000;
+    private static final double UPPER_QUARTILE = 0.75;
 
     /**
      * Returns the recovery; empty if the loss delayed no message, because it hit a packet without a new one.
@@ -48,18 +49,31 @@ record RecoveryAnalysis(
                 .filter(message -> message.intendedNs() < loss.startNs())
                 .count();
         final long roundTripNs = medianLatencyNs(messages.subList(0, leadInCount));
-        // Later messages cannot have been hit, so a host stall that delays them does not count.
+        final long jitterNs = latencyNs(messages.subList(0, leadInCount), UPPER_QUARTILE) - roundTripNs;
+        // The highest latency of more messages than the packets can have carried would be that of the host's stalls.
+        final long passedNs = Math.min(loss.startNs(), lastPassedNs(firstHitNs));
         return messages.stream()
-                .filter(message -> message.intendedNs() <= lastHitNs && message.arrivalNs() > firstHitNs)
+                .filter(message -> message.intendedNs() >= passedNs && message.intendedNs() <= lastHitNs)
                 .max(Comparator.comparingLong(MessageTimes::latencyNs))
                 // A repair must cross the link after the loss, so an earlier response did not need the packet.
-                .filter(peak -> peak.latencyNs() > roundTripNs && peak.arrivalNs() - firstHitNs > roundTripNs / 2)
+                .filter(peak ->
+                        peak.latencyNs() > roundTripNs + jitterNs && peak.arrivalNs() - firstHitNs > roundTripNs / 2)
                 .map(peak -> new Recovery(
                         peak.latencyNs() - roundTripNs,
                         roundTripNs,
+                        jitterNs,
                         delayedMessages(peak, roundTripNs, lastHitNs),
                         extraBytes(leadInCount),
                         events(leadInCount, firstHitNs)));
+    }
+
+    /** Returns the time of the last data packet before the loss. A message that was due by then has usually passed. */
+    private long lastPassedNs(final long firstHitNs) {
+        return packets.stream()
+                .filter(packet -> packet.timeNs() < firstHitNs && packet.lengthBytes() >= loss.dataBytes())
+                .mapToLong(LinkPacket::timeNs)
+                .max()
+                .orElse(loss.startNs());
     }
 
     /** The packets that overtake are hit too: a receiver without a reorder buffer discards them. */
@@ -72,7 +86,11 @@ record RecoveryAnalysis(
     }
 
     static long medianLatencyNs(final List<MessageTimes> sample) {
-        return sample.stream().mapToLong(MessageTimes::latencyNs).sorted().toArray()[sample.size() / 2];
+        return latencyNs(sample, 0.5);
+    }
+
+    private static long latencyNs(final List<MessageTimes> sample, final double quantile) {
+        return sample.stream().mapToLong(MessageTimes::latencyNs).sorted().toArray()[(int) (quantile * sample.size())];
     }
 
     private int delayedMessages(final MessageTimes peak, final long roundTripNs, final long lastHitNs) {

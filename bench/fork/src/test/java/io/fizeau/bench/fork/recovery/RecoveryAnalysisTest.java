@@ -44,6 +44,14 @@ class RecoveryAnalysisTest {
     }
 
     @Test
+    void shouldIgnoreAStallOfTheMessagesThatPassedBeforeTheLoss() {
+        Recovery recovery = analyse(2, PacketDisposition.HELD_BACK, i -> i == LOST ? 72 : i == LOST - 5 ? 71 : i + 20)
+                .orElseThrow();
+
+        assertThat(recovery.timeNs()).isEqualTo(2 * MS);
+    }
+
+    @Test
     void shouldCountEveryLostMessageOfABurstWithoutOrdering() {
         Recovery recovery = analyse(4, PacketDisposition.PLANTED, i -> i >= LOST && i < LOST + 4 ? 2 * i - 7 : i + 20)
                 .orElseThrow();
