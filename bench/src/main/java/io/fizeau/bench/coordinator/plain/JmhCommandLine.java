@@ -2,10 +2,10 @@ package io.fizeau.bench.coordinator.plain;
 
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.jmh.SharedOptions;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.transports.link.JvmCommand;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,12 +14,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.WarmupMode;
-import org.openjdk.jmh.util.Optional;
 
 /**
  * The arguments of {@code benchmarks.jar}: JMH's, and {@code --plugin}. Immutable.
@@ -123,38 +121,4 @@ record JmhCommandLine(
     }
 
     private record Unsupported(String name, Predicate<Options> isSet, String reason) {}
-
-    /** JMH's builder can only add to these values of its parent. */
-    private static final class SharedOptions extends CommandLineOptions {
-        private static final long serialVersionUID = 1;
-
-        SharedOptions(final List<String> arguments) throws CommandLineOptionException {
-            super(arguments.toArray(String[]::new));
-        }
-
-        @Override
-        public List<String> getIncludes() {
-            return List.of();
-        }
-
-        @Override
-        public List<String> getExcludes() {
-            return List.of();
-        }
-
-        @Override
-        public Optional<Collection<String>> getParameter(final String name) {
-            return Optional.none();
-        }
-
-        @Override
-        public Optional<String> getResult() {
-            return Optional.none();
-        }
-
-        @Override
-        public Optional<ResultFormatType> getResultFormat() {
-            return Optional.none();
-        }
-    }
 }

@@ -14,6 +14,7 @@ import io.fizeau.bench.coordinator.runner.ForkLaunch;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.jmh.EventLoopExecutor;
+import io.fizeau.bench.jmh.ForkHooksProfiler;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
 import io.fizeau.bench.suite.BenchmarkCatalog;
@@ -122,7 +123,7 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, ForkTiming timi
             }
         }
         if (user.getForkCount().orElse(1) > 0) {
-            options.addProfiler(ForkProfiler.class);
+            options.addProfiler(ForkHooksProfiler.class);
         }
     }
 

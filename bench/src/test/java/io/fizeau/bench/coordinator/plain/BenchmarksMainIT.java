@@ -139,7 +139,7 @@ class BenchmarksMainIT {
                             row -> assertThat(RowMetrics.value(row, Metrics.P50).value())
                                     .isGreaterThan(2 * row.key().link().delayNs()));
             assertThat(jar.out()).doesNotContain("without the impairment");
-            assertThat(jar.err()).doesNotContain("ForkProfiler");
+            assertThat(jar.err()).doesNotContain("ForkHooksProfiler");
         }
     }
 
