@@ -26,6 +26,11 @@ import tools.jackson.databind.JsonNode;
 record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredRun> runs) {
     static final String FILE = "store.json";
 
+    StoreCatalog {
+        parts = List.copyOf(parts);
+        runs = List.copyOf(runs);
+    }
+
     StoreCatalog(final int next, final Collection<StorePart> parts, final Collection<StoredRun> runs) {
         this(StoreTable.SCHEMA, next, List.copyOf(parts), List.copyOf(runs));
     }
@@ -49,7 +54,7 @@ record StoreCatalog(String schema, int next, List<StorePart> parts, List<StoredR
             return Optional.of(Json.MAPPER.treeToValue(root, StoreCatalog.class));
         } catch (final JacksonException e) {
             throw new ResultsException(
-                    file + ": is not JSON, or is truncated: restore it, or export to a new directory with --out");
+                    file + ": is damaged or truncated: restore it, or export to a new directory with --out");
         } catch (final IOException e) {
             throw ResultsException.unreadable(file, e);
         }

@@ -272,7 +272,11 @@ class ParquetStoreIT {
         final String text = Files.readString(catalog);
 
         Files.writeString(catalog, text.substring(0, text.length() / 2));
-        assertRejected("is not JSON, or is truncated", run);
+        assertRejected("is damaged", run);
+        for (final String list : List.of("parts", "runs")) {
+            Files.writeString(catalog, text.replace('"' + list + '"', "\"other\""));
+            assertRejected("is damaged", run);
+        }
         Files.delete(catalog);
         assertRejected("contains Parquet files but no store.json", run);
         Files.writeString(catalog, text);
