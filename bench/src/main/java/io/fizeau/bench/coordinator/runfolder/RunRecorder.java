@@ -54,7 +54,7 @@ public final class RunRecorder implements RunWriter {
     /** The metadata of each distinct JVM of the forks, by variant and {@link ForkJvm#identity}. */
     private final Map<String, Map<List<String>, Map<String, String>>> clientJvms = new HashMap<>();
 
-    /** The metadata of one server of each variant, because only the first is queried. */
+    /** The metadata of one server of each variant, because only the first is queried. A server's own manifest replaces the query. */
     private final Map<String, Map<String, String>> serverJvmByVariant = new HashMap<>();
 
     private int plannedRounds;
@@ -98,8 +98,13 @@ public final class RunRecorder implements RunWriter {
 
     /** Creates the recorder of a plan, and writes the initial manifest. */
     public static RunRecorder of(final RunFolder folder, final Plan plan, final RunMetadata metadata) {
-        return new RunRecorder(
+        final RunRecorder recorder = new RunRecorder(
                 folder, plan.schedule(), plan.rows().baseline(), plan.selectedParams(), plan.skipped(), metadata);
+        if (!plan.host().serverManifest().isEmpty()) {
+            final Map<String, String> jvm = RemoteManifest.jdk(plan.host().serverManifest());
+            plan.schedule().rows().forEach(row -> recorder.serverJvmByVariant.put(row.variant(), jvm));
+        }
+        return recorder;
     }
 
     /** Returns the rows that have at least one stored result. */
@@ -151,7 +156,7 @@ public final class RunRecorder implements RunWriter {
         }
         final boolean isStored = result != null && tryWrite(() -> folder.writeFork(index, result));
         if (!outcome.serverMetadata().isEmpty()) {
-            serverJvmByVariant.put(row.variant(), outcome.serverMetadata());
+            serverJvmByVariant.putIfAbsent(row.variant(), outcome.serverMetadata());
         }
         forks.add(new ManifestForkEntry(
                 index,

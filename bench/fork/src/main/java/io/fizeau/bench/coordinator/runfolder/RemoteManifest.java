@@ -96,6 +96,11 @@ public final class RemoteManifest {
         return new UserIdentity(valueAt(text, "/userName"), valueAt(text, "/userHome"));
     }
 
+    /** Returns the fields that identify the JDK of a manifest, as {@link JvmManifest} names them. */
+    public static Map<String, String> jdk(final String text) {
+        return Map.of("javaVersion", valueAt(text, "/jvm/javaVersion"), "vmName", valueAt(text, "/jvm/vmName"));
+    }
+
     /** Returns the value at a JSON pointer in a manifest; empty if it is absent. */
     public static String valueAt(final String text, final String pointer) {
         return Json.MAPPER.readTree(text).at(pointer).asString("");
