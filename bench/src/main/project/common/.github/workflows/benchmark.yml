@@ -16,7 +16,7 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: '25'
+          java-version: '25' # to measure an older JDK, list it after 25, which Fizeau itself needs
           cache: maven
       - name: Install Fizeau
         run: |

@@ -239,7 +239,7 @@ public final class ExperimentKeys {
             OptionGroup.BUILDS,
             ValueType.TEXT.asPathIf((text, file) -> !JdkLocator.isVersion(text)),
             "JDK",
-            "the JDK of all measured processes: a path, or a version such as 25; default: the JDK that runs Fizeau");
+            "the JDK of all measured processes: a path, or a version such as 25; default: that of JAVA_HOME or the PATH");
     public static final ExperimentKey<List<String>> JVM_ARGS = register(
             "jvmArgs",
             FOR_ALL,

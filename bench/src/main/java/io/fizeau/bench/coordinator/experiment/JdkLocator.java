@@ -50,7 +50,15 @@ public final class JdkLocator {
 
     private static Path home(final String version) {
         final String userHome = System.getProperty("user.home");
-        final List<Path> homes = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"))));
+        final List<Path> homes = new ArrayList<>();
+        BenchProperties.defaultJava()
+                .ifPresent(java -> homes.add(java.resolveSibling("..").normalize()));
+        homes.add(Path.of(System.getProperty("java.home")));
+        new TreeMap<>(System.getenv()).forEach((name, value) -> {
+            if (name.matches("JAVA_HOME(_[0-9][0-9A-Z_]*)?") && !value.isEmpty()) {
+                homes.add(Path.of(value).toAbsolutePath());
+            }
+        });
         for (final String parent : List.of(
                 "/usr/lib/jvm",
                 "/Library/Java/JavaVirtualMachines",

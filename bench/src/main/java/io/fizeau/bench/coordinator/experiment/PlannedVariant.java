@@ -12,7 +12,7 @@ import java.util.List;
  * @param transport a transport spec; empty if all variants use the same transports.
  * @param build a benchmarks jar or a git revision; empty for the running build.
  * @param plugins the plug-in jars, folders or Maven projects.
- * @param java the path of a {@code java} executable; empty for the JVM that runs Fizeau.
+ * @param java the path of a {@code java} executable; empty for the user's default.
  * @param jvmArgs the JVM options to add to the benchmark's own options.
  * @param server the keys that {@link ServerSpecs} has not yet moved into the transport.
  */

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.source;
 
 import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.experiment.ClassPath;
+import io.fizeau.bench.coordinator.experiment.JdkLocator;
 import io.fizeau.bench.coordinator.runfolder.GitCommand;
 import io.fizeau.bench.coordinator.runfolder.GitIgnore;
 import io.fizeau.core.error.TransportException;
@@ -126,8 +127,10 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         final String commit = commit(name, root);
         final ClassPath relativeCode =
                 code.map(path -> RevisionTree.within(root, path).orElseGet(() -> realPath(path)));
-        final String buildHash = Integer.toHexString(
-                Objects.hash(String.valueOf(root.getFileName()), relativeCode.toString(), command, CHECKOUT_VERSION));
+        // Another JDK's compiler gives other classes, which the user's may not even load.
+        final String jdk = JdkLocator.defaultExecutable() + ' ' + System.getenv("JAVA_HOME");
+        final String buildHash = Integer.toHexString(Objects.hash(
+                String.valueOf(root.getFileName()), relativeCode.toString(), command, jdk, CHECKOUT_VERSION));
         return new Revision(
                 name, commit, root, relativeCode, command, realPath(cache).resolve(commit + '-' + buildHash));
     }
