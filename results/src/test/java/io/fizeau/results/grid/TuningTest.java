@@ -95,7 +95,9 @@ class TuningTest {
                 .containsPattern("idle +spin +sleep is 8\\dx slower.*\n +mtu +8192 .*\n +termLength +unknown ")
                 .containsSubsequence("effect on p50", "confirmation", "screening: 4 of 27")
                 .doesNotContain("#1", "invalid");
-        assertThat(text.lines()).hasSizeLessThanOrEqualTo(28).allMatch(line -> line.length() <= 100);
+        assertThat(text.replace(directory.toString(), "runs").lines())
+                .hasSizeLessThanOrEqualTo(28)
+                .allMatch(line -> line.length() <= 100);
     }
 
     @ParameterizedTest
