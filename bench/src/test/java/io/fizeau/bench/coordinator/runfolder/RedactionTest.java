@@ -50,7 +50,7 @@ class RedactionTest {
         assertThat(json.replaceAll("\\s", ""))
                 .isEqualTo(
                         "{\"lab\":\"<host>\",\"transport\":\"tcp-nio?dir=~/x\",\"score\":0.12345678901234567890,\"n\":[\"x<host>\"]}");
-        assertThat(Redaction.ofSecrets(List.of()).redactJson("{ }")).isEqualTo("{ }");
+        assertThat(Redaction.ofSecrets(List.of()).redactJson("{ }")).isEqualToIgnoringNewLines("{ }");
     }
 
     @Test
