@@ -13,11 +13,22 @@
   <artifactId>fizeau-example-nats</artifactId>
   <name>Fizeau example nats</name>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- The release that jnats names, 2.73.13, is missing from some mirrors. Only NKey authentication uses it. -->
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-lts8on</artifactId>
+        <version>2.73.12.1</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
-      <version>2.26.4</version>
+      <version>2.27.0</version>
     </dependency>
   </dependencies>
 </project>
