@@ -31,6 +31,10 @@ import org.java_websocket.server.WebSocketServer;
 /** WebSocket (RFC 6455) over Java-WebSocket. The library cannot pause reading, so there is no flow control. */
 public final class WebSocketTransport implements SimpleTransport {
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
+
+    /** The library counts the header, which has at most 14 bytes (RFC 6455, section 5.2). */
+    private static final int MAX_FRAME_BYTES = MAX_MESSAGE_BYTES + 14;
+
     private static final int MAX_QUEUED_MESSAGES = 64;
     private static final int TIMEOUT_MS = 5_000;
 
@@ -111,7 +115,7 @@ public final class WebSocketTransport implements SimpleTransport {
         private final WebSocketChannel channel = new WebSocketChannel(getConnection());
 
         Client(final URI uri) {
-            super(uri, new Draft_6455(List.of(), List.of(new Protocol("")), MAX_MESSAGE_BYTES));
+            super(uri, new Draft_6455(List.of(), List.of(new Protocol("")), MAX_FRAME_BYTES));
             setDaemon(true);
             setTcpNoDelay(true);
             setConnectionLostTimeout(0);
