@@ -226,7 +226,7 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
                         "recovery below the jitter",
                         "a recovery of " + NumberFormats.duration((double) timeNs)
                                 + " cannot be told from the latency's jitter of "
-                                + NumberFormats.duration((double) jitterNs) + ": lower --rates"));
+                                + NumberFormats.duration((double) jitterNs) + ": lower the rate"));
     }
 
     static boolean needsMoreLosses(final List<Recovery> losses) {
