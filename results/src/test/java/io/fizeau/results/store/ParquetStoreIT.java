@@ -272,10 +272,10 @@ class ParquetStoreIT {
         final String text = Files.readString(catalog);
 
         Files.writeString(catalog, text.substring(0, text.length() / 2));
-        assertRejected("is damaged", run);
+        assertRejected("is damaged or truncated", run);
         for (final String list : List.of("parts", "runs")) {
             Files.writeString(catalog, text.replace('"' + list + '"', "\"other\""));
-            assertRejected("is damaged", run);
+            assertRejected("is damaged or truncated", run);
         }
         Files.delete(catalog);
         assertRejected("contains Parquet files but no store.json", run);

@@ -1,9 +1,12 @@
 package io.fizeau.bench.coordinator.runfolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.fizeau.bench.common.settings.SecretOptions;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.results.run.ManifestHost;
+import io.fizeau.transports.link.EnvironmentOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -50,7 +53,16 @@ class RedactionTest {
         assertThat(json.replaceAll("\\s", ""))
                 .isEqualTo(
                         "{\"lab\":\"<host>\",\"transport\":\"tcp-nio?dir=~/x\",\"score\":0.12345678901234567890,\"n\":[\"x<host>\"]}");
-        assertThat(Redaction.ofSecrets(List.of()).redactJson("{ }")).isEqualToIgnoringNewLines("{ }");
+    }
+
+    @Test
+    void shouldNotRewriteADocumentWithoutSecrets() {
+        assumeTrue(
+                EnvironmentOptions.read().options().stream()
+                        .allMatch(option -> SecretOptions.withoutValue(option).equals(option)),
+                "needs an environment without JVM properties and agents");
+
+        assertThat(Redaction.ofSecrets(List.of()).redactJson("{ }")).isEqualTo("{ }");
     }
 
     @Test
