@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.util.Utils;
 
@@ -25,6 +25,15 @@ public final class JdkLocator {
     /** Returns the executable of forks that name none: the user's default, even if the launcher found it too old for this process. */
     public static String defaultExecutable() {
         return BenchProperties.defaultJava().map(Path::toString).orElseGet(Utils::getCurrentJvm);
+    }
+
+    /** Returns a text that changes with the JDK that builds the user's code: that of the forks, or that of {@code JAVA_HOME}. */
+    public static String defaultIdentity() {
+        return Stream.concat(
+                        Stream.of(homeOf(Path.of(defaultExecutable()))),
+                        Stream.ofNullable(System.getenv("JAVA_HOME")).map(Path::of))
+                .map(home -> home + "\n" + release(home))
+                .collect(Collectors.joining());
     }
 
     /** Returns whether a value is a feature version such as {@code 25}, and not a path. */
@@ -51,8 +60,7 @@ public final class JdkLocator {
     private static Path home(final String version) {
         final String userHome = System.getProperty("user.home");
         final List<Path> homes = new ArrayList<>();
-        BenchProperties.defaultJava()
-                .ifPresent(java -> homes.add(java.resolveSibling("..").normalize()));
+        BenchProperties.defaultJava().ifPresent(java -> homes.add(homeOf(java)));
         homes.add(Path.of(System.getProperty("java.home")));
         new TreeMap<>(System.getenv()).forEach((name, value) -> {
             if (name.matches("JAVA_HOME(_[0-9][0-9A-Z_]*)?") && !value.isEmpty()) {
@@ -80,12 +88,20 @@ public final class JdkLocator {
         return home;
     }
 
+    private static Path homeOf(final Path executable) {
+        return executable.resolveSibling("..").normalize();
+    }
+
     private static Optional<String> version(final Path home) {
+        return VERSION.matcher(release(home)).results().findFirst().map(match -> match.group(1));
+    }
+
+    /** Returns the file in which a JDK describes itself; empty if there is none. */
+    private static String release(final Path home) {
         try {
-            final Matcher matcher = VERSION.matcher(Files.readString(home.resolve("release")));
-            return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
+            return Files.readString(home.resolve("release"));
         } catch (final IOException e) {
-            return Optional.empty();
+            return "";
         }
     }
 }

@@ -128,7 +128,7 @@ public record Revision(String name, String commit, Path root, ClassPath code, St
         final ClassPath relativeCode =
                 code.map(path -> RevisionTree.within(root, path).orElseGet(() -> realPath(path)));
         // Another JDK's compiler gives other classes, which the user's may not even load.
-        final String jdk = JdkLocator.defaultExecutable() + ' ' + System.getenv("JAVA_HOME");
+        final String jdk = JdkLocator.defaultIdentity();
         final String buildHash = Integer.toHexString(Objects.hash(
                 String.valueOf(root.getFileName()), relativeCode.toString(), command, jdk, CHECKOUT_VERSION));
         return new Revision(

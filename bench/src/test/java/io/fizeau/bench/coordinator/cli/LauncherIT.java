@@ -133,6 +133,19 @@ class LauncherIT {
     }
 
     @Test
+    void shouldPassAWrapperOnToTheForks() throws IOException, InterruptedException {
+        ShellResult wrapped = sh(Map.of(), """
+                printf '#!/bin/sh\\nexec "%s/bin/java" "$@"\\n' "$FIZEAU_JAVA" >wrapper && chmod +x wrapper &&
+                FIZEAU_JAVA=$PWD/wrapper tree/fizeau show
+                """);
+
+        assertThat(wrapped.out()).as(wrapped.err()).containsPattern("-Dfizeau.defaultJava=[^,]*/wrapper");
+        assertThat(sh(Map.of(), "tree/fizeau show").out())
+                .contains("-Dfizeau.home")
+                .doesNotContain("defaultJava");
+    }
+
+    @Test
     void shouldReportWhyJavaDoesNotStart() throws IOException, InterruptedException {
         ShellResult result = sh(Map.of("JAVA_TOOL_OPTIONS", "-Dnothing=1"), "ulimit -v 1000000 && tree/fizeau show");
 

@@ -6,16 +6,19 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.protocol.ControlFrame;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,29 @@ class ServeCommandIT {
 
             assertThat(fizeau.exitStatus()).isEqualTo(130);
             new ServerSocket(address.port(), 1, InetAddress.getByName(address.host())).close();
+        }
+    }
+
+    @Test
+    void shouldStoreTheJdkOfTheServersManifest() throws IOException, InterruptedException {
+        Path manifest = Files.writeString(
+                home.resolve("server.json"),
+                "{\"schema\": \"fizeau.remote/1\", \"jvm\": {\"javaVersion\": \"99.0.1\"}}");
+        Path runs = home.resolve("runs");
+        try (FizeauProcess server = FizeauProcess.start(home, "serve", "--transport", "tcp-nio?wait=select")) {
+            server.whileRunning().until(() -> server.out().contains("Client:"));
+            String command =
+                    "run --transports tcp-nio?wait=select --suites roundtrip --rounds 1 --server %s --server-manifest %s"
+                                    .formatted(address(server).text(), manifest)
+                            + " --out " + runs + " -- -wi 0 -i 1 -r 100ms";
+            try (FizeauProcess client = FizeauProcess.start(home, command.split(" ", -1))) {
+                assertThat(client.exitStatus()).as(client.out() + client.err()).isZero();
+            }
+        }
+
+        try (Stream<Path> folders = Files.list(runs)) {
+            Path folder = folders.filter(Files::isDirectory).findFirst().orElseThrow();
+            assertThat(RunReader.read(folder).manifest().server()).containsEntry("javaVersion", "99.0.1");
         }
     }
 

@@ -154,6 +154,21 @@ class RevisionTest {
     }
 
     @Test
+    void shouldCacheAUsersProjectForEachJdk() {
+        ClassPath jar = ClassPath.parse(tree.resolve("perf.jar").toString());
+        Path ofThisJdk = Revision.ofJar("HEAD", jar, "", cache).directory();
+
+        System.setProperty(
+                "fizeau.defaultJava", directory.resolve("jdk/bin/java").toString());
+        try {
+            assertThat(Revision.ofJar("HEAD", jar, "", cache).directory()).isNotEqualTo(ofThisJdk);
+        } finally {
+            System.clearProperty("fizeau.defaultJava");
+        }
+        assertThat(Revision.ofJar("HEAD", jar, "", cache).directory()).isEqualTo(ofThisJdk);
+    }
+
+    @Test
     void shouldBuildTheClassPathOfARevisionThatAShallowCheckoutHasFetched() throws IOException, InterruptedException {
         commit("old", "source", "old");
         git("branch", "trunk");
