@@ -75,7 +75,8 @@ public class LossRecoveryBenchmark extends ClientServerBenchmark {
     /** The change between the halves of an iteration that counts as drift, relative to the recovery time plus one RTT. */
     private static final double MAX_DRIFT = 0.1;
 
-    private static final int MIN_TIME_PER_JITTER = 3;
+    /** The highest latency of a few messages exceeds the median by up to three times the jitter, without any loss. */
+    private static final int MIN_TIME_PER_JITTER = 4;
 
     /** The transport's spec string. */
     @Param({"tcp-nio", "aeron-udp"})
