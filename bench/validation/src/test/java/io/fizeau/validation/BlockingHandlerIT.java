@@ -58,16 +58,14 @@ class BlockingHandlerIT extends KnownAnswers {
         });
     }
 
-    /** As in plain grpc-java, every call has a thread, so none queues: M/D/infinity. */
+    /** As in plain grpc-java, every call has a thread, so none queues: M/D/infinity. The warm-up is the default, which lasts until the JIT compilers are done. */
     @ParameterizedTest
     @ValueSource(ints = {1, 16})
     void shouldNotQueueTheUnaryCallsOfGrpc(final int connections) throws Exception {
         Files.createSymbolicLink(
                 home.resolve("transports"), Path.of("../transports").toAbsolutePath()); // the bundled plug-ins
         verify(() -> {
-            final KnownAnswerRun run = runOnce(
-                    openLoop("grpc?rpc=unary", 1_000),
-                    times(Duration.ofSeconds(8), Duration.ofSeconds(4)) + SLEEP + connections);
+            final KnownAnswerRun run = runOnce(openLoop("grpc?rpc=unary", 1_000), "-r 4s" + SLEEP + connections);
             return List.of(Expectation.between(5, 7, 0, "ms")
                     .withSensitivity(StallSensitivity.PROPORTIONAL)
                     .evaluate("p50", percentileNs(run.onlyFork(), "response", 50) / 1e6, ""));
