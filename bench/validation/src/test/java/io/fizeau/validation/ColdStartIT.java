@@ -27,6 +27,7 @@ class ColdStartIT extends KnownAnswers {
         });
     }
 
+    /** The forks have no JIT compilers, which on two CPUs would preempt a spinning thread during the first message. */
     @Test
     void shouldShowASleepOfTheFirstSendOnlyInTheFirstMessage() throws Exception {
         final String spec = "inproc+fault?action=sleep&us=20000&once=true";
@@ -34,7 +35,7 @@ class ColdStartIT extends KnownAnswers {
             final KnownAnswerRun run;
             try (FaultPlugin plugin = new FaultPlugin()) {
                 run = run(
-                        "--suites coldstart --transports " + spec + " --rounds 1 --skip-tck",
+                        "--suites coldstart --transports " + spec + " --rounds 1 --skip-tck --jvm-args=-Xint",
                         "--plugin=" + plugin.directory());
             }
             final Expectation sleep =
