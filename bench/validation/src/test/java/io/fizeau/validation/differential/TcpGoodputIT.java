@@ -2,6 +2,7 @@ package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.run.Notes;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -14,8 +15,10 @@ class TcpGoodputIT extends DifferentialCases {
     private static final List<String> SPECS = List.of("tcp-nio", "tcp-blocking", "tls-nio", "netty");
     private static final DrawnLink LONG_LINK = new DrawnLink(100_000, 200_000, 8 << 20, 0);
 
-    /** A full TLS 1.3 record has a header, a content type and a tag (RFC 8446, section 5.2). */
-    private static final double TLS_PAYLOAD_FRACTION = 16_384.0 / (16_384 + 5 + 1 + 16);
+    private static final int MAX_RECORD_BYTES = 16_384;
+
+    /** A TLS 1.3 record has a header, a content type and a tag (RFC 8446, section 5.2), and the JDK pads it with 16 bytes. */
+    private static final int RECORD_OVERHEAD_BYTES = 5 + 1 + 16 + 16;
 
     @Override
     Map<String, Executable> fixedCases() {
@@ -47,13 +50,21 @@ class TcpGoodputIT extends DifferentialCases {
         int warmUpSeconds = result.seconds("warmupTime") * 2;
         // The intervals of iperf3 may end during the repair of a loss, which only a long measurement makes negligible.
         int seconds = times.isEmpty() ? result.seconds("measurementTime") : 25;
-        double payloadFraction =
-                messageBytes / (messageBytes + 4.0) * (transport.equals("tls-nio") ? TLS_PAYLOAD_FRACTION : 1);
+        double payloadFraction = messageBytes
+                / (messageBytes + 4.0)
+                * (transport.equals("tls-nio") ? tlsPayloadFraction(result, messageBytes + 4) : 1);
         assertNearOrWithinSpread(
                 result.value("goodput"),
                 run -> payloadFraction * Iperf3.goodput(link, run, 1, warmUpSeconds, seconds)[0],
                 reference -> 0.05 * reference);
         result.assertEstimate();
+    }
+
+    /** Each batch is one write, and so has records of its own. */
+    private static double tlsPayloadFraction(CommandResult result, int frameBytes) {
+        int batchBytes = Integer.parseInt(result.row().forks().get(0).note(Notes.BATCH_BYTES.client()));
+        double writeBytes = Math.max(1, batchBytes / frameBytes) * (double) frameBytes;
+        return writeBytes / (writeBytes + Math.ceil(writeBytes / MAX_RECORD_BYTES) * RECORD_OVERHEAD_BYTES);
     }
 
     /** After an idle period, CUBIC's window holds only half of the message, which then takes two round trips. BBR takes 1.5. */
