@@ -130,6 +130,7 @@ class FanOutIT extends DifferentialCases {
                 "run --suites fanout --transports %s --sizes %s --rates %s -- -w 1s -p subscribers=%s -p slowSubscriber=%s";
         CommandResult waiting =
                 fizeau(command, transport, bytes, rate, subscribers, slowRate).where("slowSubscriber", slowRate);
+        waiting.finding("SLOW_SUBSCRIBER_HIDDEN").ifPresent(CommandResult::refuse); // the row then has no rate
 
         assertNear(waiting.value("fanout:delivered"), Double.parseDouble(slowRate));
         assertThat(waiting.value("bad:lost")).isZero();
