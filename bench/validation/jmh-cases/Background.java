@@ -2,9 +2,12 @@ package cases;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -98,6 +101,95 @@ public class Background {
                 expiryNs = System.nanoTime() + 100_000_000;
             }
             spin(OPERATION_NS);
+        }
+    }
+
+    /** One side has work that runs by the clock, and takes a percentage of each period. Its operation is shorter by a percentage too. */
+    public abstract static class ByClock extends Base {
+        @Param("8") int percent;
+        @Param("100") int periodMs;
+        @Param("false") boolean isOnNewSide;
+        @Param("nanoTime") String clock;
+        @Param("0") int savedPercent;
+
+        boolean hasClock() {
+            return Side.NEW == isOnNewSide;
+        }
+
+        long periodNs() {
+            return periodMs * 1_000_000L;
+        }
+
+        void operate() {
+            spin(hasClock() ? OPERATION_NS * (100 - savedPercent) / 100 : OPERATION_NS);
+        }
+
+        long nowNs() {
+            return switch (clock) {
+                case "currentTimeMillis" -> System.currentTimeMillis() * 1_000_000;
+                case "Instant" -> Instant.EPOCH.until(Instant.now(), ChronoUnit.NANOS);
+                default -> System.nanoTime();
+            };
+        }
+    }
+
+    /** The benchmark's own thread refreshes a cache. */
+    public static class Refresh extends ByClock {
+        long dueNs;
+
+        @Setup public void start() { dueNs = nowNs(); }
+
+        @Benchmark public void run() {
+            long nowNs = nowNs();
+            if (hasClock() && nowNs - dueNs >= 0) {
+                dueNs = nowNs + periodNs();
+                spin(periodNs() * percent / 100);
+            }
+            operate();
+        }
+    }
+
+    /** A token bucket that starts empty, and holds the tokens of one period. */
+    public static class Bucket extends ByClock {
+        long nextNs;
+
+        @Setup public void start() { nextNs = nowNs(); }
+
+        @Benchmark public void run() {
+            nextNs = Math.max(nextNs, nowNs() - periodNs()) + OPERATION_NS * 100 / (100 - percent);
+            while (hasClock() && nowNs() - nextNs < 0) {}
+            operate();
+        }
+    }
+
+    /** A limiter that grants the permits of a period at once, by the clock or from a thread that sleeps. */
+    public static class Window extends ByClock {
+        @Param("false") boolean hasThread;
+        volatile long ticks;
+        long window;
+        long used;
+
+        @Setup public void start() {
+            Thread ticker = new Thread(() -> {
+                while (true) {
+                    LockSupport.parkNanos(periodNs());
+                    ticks++;
+                }
+            });
+            ticker.setDaemon(true);
+            if (hasClock() && hasThread) {
+                ticker.start();
+            }
+        }
+
+        @Benchmark public void run() {
+            do {
+                long current = hasThread ? ticks : nowNs() / periodNs();
+                used = current == window ? used : 0;
+                window = current;
+            } while (hasClock() && used >= periodNs() * (100 - percent) / 100 / OPERATION_NS);
+            used++;
+            operate();
         }
     }
 

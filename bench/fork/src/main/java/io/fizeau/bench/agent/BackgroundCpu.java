@@ -54,9 +54,7 @@ public final class BackgroundCpu {
         for (final ThreadInfo thread : bean.getThreadInfo(bean.getAllThreadIds())) {
             if (thread != null) {
                 final long ns = increase("java " + thread.getThreadId(), bean.getThreadCpuTime(thread.getThreadId()));
-                final boolean isJmh = thread.getThreadName().contains("-jmh-worker-")
-                        || thread.getThreadName().equals(Thread.currentThread().getName());
-                jmhNs += isJmh ? ns : 0;
+                jmhNs += isJmh(thread.getThreadName()) ? ns : 0;
                 includedNs += HAS_PROC ? 0 : ns;
             }
         }
@@ -77,6 +75,12 @@ public final class BackgroundCpu {
         for (final ProcessHandle child : ProcessHandle.current().descendants().toList()) {
             childNs += increase("child " + child.pid(), cpuNs(child));
         }
+    }
+
+    /** Returns whether a thread is one of JMH's workers, or the caller. */
+    static boolean isJmh(final String threadName) {
+        return threadName.contains("-jmh-worker-")
+                || threadName.equals(Thread.currentThread().getName());
     }
 
     /** Returns the CPU time up to the last sample. Only the process's coarser clock includes the threads that have ended. */

@@ -19,7 +19,8 @@ import org.openjdk.jmh.results.RunResult;
 
 /**
  * The worker threads of a sliced fork. They are like those of JMH's default executor, but keep the result of each thread, because
- * an iteration's result has only the operations of all threads together. A JVM has one instance. Thread-safe.
+ * an iteration's result has only the operations of all threads together. They also start and stop the {@link SliceClock}, which
+ * excludes JMH's own time between iterations. A JVM has one instance. Thread-safe.
  */
 public final class SliceExecutor extends ThreadPoolExecutor {
     /** The JVM options that make JMH use this class. */
@@ -41,7 +42,13 @@ public final class SliceExecutor extends ThreadPoolExecutor {
     @Override
     protected <T> RunnableFuture<T> newTaskFor(final Callable<T> task) {
         return super.newTaskFor(() -> {
-            final T result = task.call();
+            SliceClock.onIterationStart();
+            final T result;
+            try {
+                result = task.call();
+            } finally {
+                SliceClock.onIterationEnd();
+            }
             Objects.requireNonNull(RESULTS.get(Thread.currentThread())).add((BenchmarkTaskResult) result);
             return result;
         });

@@ -37,6 +37,9 @@ public final class WarmUpMonitor implements InternalProfiler {
     /** The setting that is {@code true} to measure the {@link BackgroundCpu}, and the key of its fraction of the measurement. */
     public static final String BACKGROUND = "background";
 
+    /** With {@link #BACKGROUND}, the key of the name of one of the {@link TimerThreads}; absent if there is none. */
+    public static final String TIMER_THREAD = "timerThread";
+
     /** The key of the number of warm-up iterations that ran. */
     public static final String ITERATIONS = "iterations";
 
@@ -69,6 +72,7 @@ public final class WarmUpMonitor implements InternalProfiler {
     private final Optional<BackgroundCpu> background;
     private final JitCompilers compilers =
             new JitCompilers(List.of(ProcessHandle.current().pid()));
+    private final Optional<TimerThreads> timers;
     private final SteadyState warmUp = SteadyState.ofGrowingHeap();
     private final SteadyState measurement = SteadyState.ofGrowingHeap();
     private long startNs;
@@ -83,6 +87,7 @@ public final class WarmUpMonitor implements InternalProfiler {
 
     private long invocationNs = Long.MAX_VALUE;
     private Optional<IterationResult> lastWarmUp = Optional.empty();
+    private Optional<String> timerThread = Optional.empty();
 
     /** Creates the monitor of the fork with the given directory. Called by JMH. */
     public WarmUpMonitor(final String directory) throws IOException {
@@ -94,6 +99,7 @@ public final class WarmUpMonitor implements InternalProfiler {
                 ? Optional.of(new BackgroundCpu())
                 : Optional.empty();
         sampleBackground(); // loads its classes before the warm-up
+        this.timers = background.isPresent() ? Optional.of(new TimerThreads()) : Optional.empty();
     }
 
     @Override
@@ -103,6 +109,9 @@ public final class WarmUpMonitor implements InternalProfiler {
 
     @Override
     public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
+        if (iteration.getType() == IterationType.MEASUREMENT && timers.isPresent() && timerThread.isEmpty()) {
+            timerThread = timers.get().find();
+        }
         if (iteration.getType() == IterationType.MEASUREMENT && measuredCount == 0) {
             if (background.isPresent()) {
                 background.get().start();
@@ -222,6 +231,7 @@ public final class WarmUpMonitor implements InternalProfiler {
         values.setProperty(THROTTLED, Double.toString(throttling.fraction()));
         background.ifPresent(
                 cpu -> values.setProperty(BACKGROUND, Double.toString((double) cpu.totalNs() / measuredNs)));
+        timerThread.ifPresent(name -> values.setProperty(TIMER_THREAD, name));
         values.setProperty(DRIFT, Double.toString(drift(benchmark, result)));
         values.setProperty(RESIDENT_BYTES, peakResidentBytes > 0 ? Long.toString(peakResidentBytes) : "");
         values.setProperty(INVOCATION_NS, Long.toString(invocationNs));

@@ -3,6 +3,8 @@ package io.fizeau.bench.coordinator.jar;
 import io.fizeau.bench.agent.BackgroundCpu;
 import io.fizeau.bench.agent.BenchmarkListMain;
 import io.fizeau.bench.agent.BriefRunMain;
+import io.fizeau.bench.agent.ClockAgent;
+import io.fizeau.bench.agent.ClockCalls;
 import io.fizeau.bench.agent.CpuThrottling;
 import io.fizeau.bench.agent.ForkExit;
 import io.fizeau.bench.agent.ForkFile;
@@ -13,12 +15,14 @@ import io.fizeau.bench.agent.JvmThreadKind;
 import io.fizeau.bench.agent.PortableCompilers;
 import io.fizeau.bench.agent.ProfileWindow;
 import io.fizeau.bench.agent.SliceChannel;
+import io.fizeau.bench.agent.SliceClock;
 import io.fizeau.bench.agent.SliceExecutor;
 import io.fizeau.bench.agent.SliceGate;
 import io.fizeau.bench.agent.SliceReady;
 import io.fizeau.bench.agent.SliceSum;
 import io.fizeau.bench.agent.SliceTurn;
 import io.fizeau.bench.agent.SteadyState;
+import io.fizeau.bench.agent.TimerThreads;
 import io.fizeau.bench.agent.WarmUpMonitor;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.results.file.ScratchDirectory;
@@ -31,8 +35,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 
 /** A temporary directory with the agent's jar, and a directory for each process that uses it. Used by one thread. */
@@ -57,7 +63,11 @@ final class AgentWorkspace implements AutoCloseable {
             SliceSum.class,
             SliceTurn.class,
             SteadyState.class,
+            TimerThreads.class,
             WarmUpMonitor.class);
+
+    private static final List<Class<?>> BOOT_CLASSES = List.of(ClockAgent.class, ClockCalls.class, SliceClock.class);
+    private static final String BOOT_JAR = "clock.jar";
 
     private final TemporaryWorkspace workspace;
     private final Path agentJar;
@@ -67,8 +77,20 @@ final class AgentWorkspace implements AutoCloseable {
     AgentWorkspace() throws IOException {
         workspace = new TemporaryWorkspace(ScratchDirectory.create("fizeau-jar"));
         agentJar = workspace.root().resolve("agent.jar");
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(agentJar))) {
-            for (final Class<?> type : AGENT_CLASSES.stream()
+        final Manifest manifest = new Manifest();
+        final Attributes attributes = manifest.getMainAttributes();
+        attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        attributes.putValue("Premain-Class", ClockAgent.class.getName());
+        attributes.putValue("Boot-Class-Path", BOOT_JAR);
+        attributes.putValue("Can-Retransform-Classes", "true");
+        write(AGENT_CLASSES, new JarOutputStream(Files.newOutputStream(agentJar), manifest));
+        // A manifest on the boot class path would hide that of the user's jar.
+        write(BOOT_CLASSES, new JarOutputStream(Files.newOutputStream(agentJar.resolveSibling(BOOT_JAR))));
+    }
+
+    private static void write(final List<Class<?>> classes, final JarOutputStream out) throws IOException {
+        try (out) {
+            for (final Class<?> type : classes.stream()
                     .flatMap(host -> Stream.of(host.getNestMembers()))
                     .toList()) {
                 final String name = type.getName().replace('.', '/') + ".class";
@@ -78,6 +100,11 @@ final class AgentWorkspace implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Returns the JVM option that gives a fork the {@link SliceClock}. */
+    String sliceClockOption() {
+        return "-javaagent:" + agentJar;
     }
 
     /** Creates an empty directory. */

@@ -142,6 +142,7 @@ final class JarLauncher implements ForkLauncher {
         jvm.addAll(ForkFile.list(settings, JmhMain.JVM_OPTION));
         jvm.addAll(fork.catalog().hintOptions());
         jvm.addAll(SliceExecutor.JVM_OPTIONS);
+        jvm.add(workspace.sliceClockOption());
         final Duration timeout = fork.timeout()
                 .plus(fork.warmUp()
                         .total()

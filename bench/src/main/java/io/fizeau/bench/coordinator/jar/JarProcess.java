@@ -138,6 +138,10 @@ final class JarProcess implements ForkProcess {
             notes.put(
                     Notes.UNSLICED,
                     "work beside JMH's threads takes " + NumberFormats.percent(background) + " of a CPU");
+        } else if (warmUp.containsKey(WarmUpMonitor.TIMER_THREAD)) {
+            notes.put(
+                    Notes.UNSLICED,
+                    "its thread '" + warmUp.getProperty(WarmUpMonitor.TIMER_THREAD) + "' may run a timer");
         }
         notes.values().removeIf(String::isEmpty);
         return notes;

@@ -10,12 +10,13 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.stats.RatioEstimate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 
-/** Runs the gate on changes whose cost arises in another thread or grows over time, and compares its ratio with plain JMH's. */
+/** Runs the gate on changes whose cost arises in another thread, by the clock, or grows over time, and compares its ratio with plain JMH's. */
 @Tag("background")
 class BackgroundWorkIT extends DifferentialCases {
     private static final int REFERENCE_ROUNDS = 4;
@@ -32,22 +33,43 @@ class BackgroundWorkIT extends DifferentialCases {
                 "zgc", () -> checkRatio("Marking"),
                 "g1", () -> checkRatio("Refinement"),
                 "expiry", () -> checkRatio("Expiry"),
+                "refresh", () -> checkRatio("Refresh -p savedPercent=20"),
+                "ticker", () -> checkRatio("Window -p hasThread=true -p isOnNewSide=true -p percent=14"),
                 "leak", () -> checkLeak("[.]Leak"),
                 "sampled-leak", () -> checkLeak("SampledLeak"),
                 "ordinary", this::checkOrdinary);
     }
 
     @Override
+    int drawnCaseCount() {
+        return 8;
+    }
+
+    @Override
     void checkDrawn(SplittableRandom random, int number) throws Exception {
-        switch (number % 5) {
+        switch (number % drawnCaseCount()) {
             case 1 -> checkRatio("Writer -p percent=" + random.nextInt(3, 30));
             case 2 ->
                 checkRatio(
                         "Timer -p percent=%d -p periodMs=%d".formatted(random.nextInt(2, 16), random.nextInt(10, 250)));
             case 3 -> checkRatio("Marking -p objects=" + random.nextInt(200_000, 4_000_000));
             case 4 -> checkRatio("Refinement -p slots=" + (int) logUniform(random, 1e4, 8e6));
-            default -> checkLeak("[.]Leak -p percent=" + Math.round(logUniform(random, 2, 20)));
+            case 5 -> checkLeak("[.]Leak -p percent=" + Math.round(logUniform(random, 2, 20)));
+            case 6 -> checkWorkByClock("Refresh", random);
+            case 7 -> checkWorkByClock("Bucket", random);
+            default -> checkWorkByClock("Window", random);
         }
+    }
+
+    /** Draws a period up to the second for which a fork measures. */
+    private void checkWorkByClock(String name, SplittableRandom random) throws Exception {
+        checkRatio("%s -p percent=%d -p periodMs=%d -p isOnNewSide=%b -p clock=%s"
+                .formatted(
+                        name,
+                        random.nextInt(4, 20),
+                        Math.round(logUniform(random, 20, 1000)),
+                        random.nextBoolean(),
+                        List.of("nanoTime", "currentTimeMillis", "Instant").get(random.nextInt(3))));
     }
 
     private void checkRatio(String arguments) throws Exception {
