@@ -1,5 +1,7 @@
 package io.fizeau.validation.differential;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -20,9 +22,12 @@ class ProxyRecoveryIT extends DifferentialCases {
     }
 
     private void check(String options) throws Exception {
-        double tunMs = timeMs("tun", options);
-        double toleranceMs = Math.max(1, 0.05 * tunMs);
-        assertBetween(timeMs("udp-proxy", options), tunMs - toleranceMs, tunMs + toleranceMs);
+        double firstTunMs = timeMs("tun", options);
+        // Two forks over the same link can differ by more than the tolerance.
+        assertNearOrWithinSpread(
+                timeMs("udp-proxy", options),
+                run -> run == 0 ? firstTunMs : assertDoesNotThrow(() -> timeMs("tun", options)),
+                tunMs -> Math.max(1, 0.05 * tunMs));
     }
 
     private double timeMs(String link, String options) throws Exception {

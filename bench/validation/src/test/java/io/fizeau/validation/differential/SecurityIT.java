@@ -6,6 +6,7 @@ import io.fizeau.validation.peer.DirectLoop;
 import io.fizeau.validation.peer.Peer;
 import io.fizeau.validation.peer.PeerLoad;
 import io.fizeau.validation.peer.PeerSample;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -77,10 +78,16 @@ class SecurityIT extends DifferentialCases {
     /** Returns a row's time per message, relative to that of the secured loop between the iterations of its fork. */
     private static double percentOfLoop(PeerLoad load, CommandResult result, List<List<PeerSample>> samplesByFork) {
         double ownNs = timeNs(load, result.value(load == PeerLoad.ROUND_TRIP ? "p50" : "throughput"));
-        double loopValue = samplesByFork.get(result.row().forks().get(0).entry().index()).stream()
+        double[] loopValues = samplesByFork
+                .get(result.row().forks().get(0).entry().index())
+                .stream()
                 .mapToDouble(PeerSample::value)
-                .average()
-                .orElseThrow();
+                .toArray();
+        // A stall in one sample would move their mean, but not the row's p50.
+        double loopValue = load == PeerLoad.ROUND_TRIP
+                ? Summary.of(loopValues).median()
+                : Arrays.stream(loopValues).average().orElseThrow();
+        System.out.printf("  %.0f ns per message; the loop's samples: %s%n", ownNs, Arrays.toString(loopValues));
         return 100 * ownNs / timeNs(load, loopValue);
     }
 
