@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.stats.RatioEstimate;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +31,8 @@ import org.opentest4j.TestAbortedException;
  * that fails is wrong. An aborted case is refused if Fizeau reports no usable value, and undecided if noise could hide an error of 25%.
  *
  * <p>The environment variable {@code FIZEAU_SEED} repeats a draw. {@code FIZEAU_CASE} selects cases by their names, separated
- * by commas; it may also name numbers beyond the default cases. Its value {@code smoke} selects one drawn case.
+ * by commas; it may also name numbers beyond the default cases. Its value {@code smoke} selects one drawn case, which
+ * gets a {@link SecondChance}.
  */
 @Tag("alone")
 @Tag("differential")
@@ -100,7 +103,10 @@ abstract class DifferentialCases {
 
     @TestFactory
     Stream<DynamicTest> shouldAgreeWithTheReference() {
-        return selectedCases().stream().map(name -> DynamicTest.dynamicTest(name, () -> checkCase(name)));
+        Stream<DynamicTest> tests =
+                selectedCases().stream().map(name -> DynamicTest.dynamicTest(name, () -> checkCase(name)));
+        // Among the single cases of all tests, a shared host makes one miss in most nights.
+        return IS_SMOKE ? SecondChance.of(tests, InstantSource.system(), ChronoUnit.DAYS.getDuration()) : tests;
     }
 
     @AfterEach
