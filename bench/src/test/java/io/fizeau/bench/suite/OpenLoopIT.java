@@ -32,7 +32,7 @@ import tools.jackson.databind.ObjectMapper;
 
 /** Runs a shortened open loop through JMH: one or two forks of two iterations. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("ci")
+@Tag("release")
 class OpenLoopIT {
     private static final int ITERATIONS = 2;
 

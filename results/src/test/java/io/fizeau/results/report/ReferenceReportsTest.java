@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /** Checks the report of every reference run, so that a suite is covered as soon as it has one. */
-@Tag("ci")
+@Tag("release")
 class ReferenceReportsTest {
     @ParameterizedTest
     @MethodSource("io.fizeau.results.StoredRuns#all")

@@ -187,7 +187,7 @@ class AffectedIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("release")
     void shouldMergeThePartsOfAMatrixAlthoughOneSelectsNothing() throws Exception {
         String runs = home.resolve("matrix").toString();
         List<String> show = List.of("show", runs);

@@ -23,13 +23,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs open loops through bottlenecks whose effect is known. */
-@Tag("ci")
+@Tag("release")
 class BottleneckRunIT {
     @TempDir
     Path home;
 
     @Test
-    @Tag("release")
     void shouldTellADipFromAnOverloadedServer() throws IOException, InterruptedException {
         List<Row> rows = run("--sizes 1KiB --rates 400 --impair delay=5ms:rate=10mbit/2s;1mbit/1s:queue=1m"
                 + " -- -w 1s -r 3s -p service=none,constant:4ms");
@@ -46,7 +45,6 @@ class BottleneckRunIT {
         "true, --sizes 1KiB --rates 690 --impair delay=5ms:rate=10mbit/2s;1mbit/2s:queue=2m:seed=13 -- -w 1s -r 4s",
         "false, --sizes 32 --rates 50 --impair delay=10ms:rate=10mbit/3s;2mbit/3s:queue=200k:seed=4 -- -r 6s -p background=cubic"
     })
-    @Tag("release")
     void shouldJudgeALoadByTheMeanRate(boolean isOverload, String options) throws IOException, InterruptedException {
         assertThat(isSaturated(run(options).get(0))).isEqualTo(isOverload);
     }

@@ -215,7 +215,7 @@ class JarRunIT {
                 .anyMatch(line -> line.startsWith("Undecided: Demo.changed was not compared: only in "));
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldKeepTheOtherResultsIfBenchmarksFail() throws Exception {
         String output = run(

@@ -31,6 +31,7 @@ class LinkRunIT {
     }
 
     /** The iteration ends with the blackout, and no backlog is gone within one RTT. */
+    @Tag("release")
     @ParameterizedTest
     @CsvSource({"0s, false", "60s, true"})
     void shouldObserveABlackoutUntilItsBacklogIsGoneOrInvalidateTheRow(String limit, boolean isValid) throws Exception {
@@ -101,6 +102,7 @@ class LinkRunIT {
         }
     }
 
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(strings = {"throughput", "competing"})
     void shouldNameTheTimesOfAFlowThatWasTooShort(String suite) throws IOException, InterruptedException {

@@ -74,6 +74,7 @@ class ManagedProcessIT {
         assertThat(servers()).isEmpty();
     }
 
+    @Tag("release")
     @Test
     void shouldTestAndMeasureARunningServer() throws IOException, InterruptedException {
         ManagedProcess command = new ManagedProcess(server(0, "none"), "", Duration.ofMinutes(1));

@@ -94,7 +94,7 @@ class RevisionRunIT {
                         "Not measured: Demo.innocent");
     }
 
-    @Tag("ci")
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(strings = {"tracked", "built", "absolute"})
     void shouldFailIfTheWorkIsInAFileOutsideTheJar(String benchmark) throws Exception {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A suite is its benchmark class and one descriptor, loaded by {@code --plugin}. */
-@Tag("ci")
+@Tag("release")
 class SuiteFromAJarIT {
     @TempDir
     Path home;

@@ -55,6 +55,7 @@ class SuiteRunsIT {
     }
 
     /** A suite that sets its own impairment runs here too, because it needs the same privileges. */
+    @Tag("release")
     @Test
     void shouldMeasureEverySuiteOverALossyLink() throws IOException, InterruptedException {
         assumeTun();

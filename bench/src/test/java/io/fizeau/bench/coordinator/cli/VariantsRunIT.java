@@ -23,6 +23,7 @@ class VariantsRunIT {
     @TempDir
     Path home;
 
+    @Tag("release")
     @Test
     void shouldInterleaveBuildsTransportsAndJvmsInOneFolder() throws IOException, InterruptedException {
         assertThat(JAR).as("built by the package phase").exists();
@@ -72,6 +73,7 @@ class VariantsRunIT {
                 .containsExactly(true, false);
     }
 
+    @Tag("release")
     @Test
     void shouldFailTheGateIfAVariantIsSlower() throws IOException, InterruptedException {
         Path file = Files.writeString(home.resolve("e.yaml"), """

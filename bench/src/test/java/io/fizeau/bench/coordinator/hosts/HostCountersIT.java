@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the server's host reports, on hosts that are network namespaces. */
-@Tag("ci")
+@Tag("hosts")
 class HostCountersIT {
     /** The client's host drops every hundredth packet with a response. It spares acknowledgements and heartbeats. */
     private static final String DROP_RESPONSES = """

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Tests what a run does with the path between its hosts. The step {@code network} checks the values. */
-@Tag("ci")
+@Tag("hosts")
 class HostPathIT {
     private static final List<String> SHORT_FORKS = List.of("--", "-wi", "1", "-w", "100ms", "-i", "1", "-r", "100ms");
 
@@ -98,7 +98,6 @@ class HostPathIT {
     }
 
     @Test
-    @Tag("hosts")
     void shouldPrintCommandsThatEmulateThePath() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
             FizeauProcess doctor = hosts.fizeau("doctor --hosts box1,box2", List.of());

@@ -79,6 +79,7 @@ class MultiHostIT {
         }
     }
 
+    @Tag("hosts")
     @Test
     void shouldPassFirewallsThatAllowOnlyThePortRange() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
@@ -97,6 +98,7 @@ class MultiHostIT {
     }
 
     /** Only the client's host has these keys. The JVM replaces the other option with the content of its file. */
+    @Tag("hosts")
     @ParameterizedTest
     @CsvSource({
         "--java HOME --transports tls-nio?keys=DIR/keys, is not trusted",
@@ -121,6 +123,7 @@ class MultiHostIT {
     }
 
     /** Each host has its own /tmp. The server fails the fork if it does not have the samples for its responses. */
+    @Tag("hosts")
     @Test
     void shouldCopyTheTraceAndTheSamplesToHostsThatLackThem(@TempDir Path directory) throws Exception {
         Path trace = Files.writeString(directory.resolve("trace.csv"), "0,64,4000\n0.001,200,64\n");
@@ -139,6 +142,7 @@ class MultiHostIT {
         }
     }
 
+    @Tag("hosts")
     @ParameterizedTest
     @CsvSource({
         "rm $dir/jdk && mount -t tmpfs none /usr/lib/jvm, on box1: no JDK 25 or newer was found",
@@ -156,6 +160,7 @@ class MultiHostIT {
     }
 
     /** The client's host has the first CPU only, and the server's has all. */
+    @Tag("hosts")
     @Test
     void shouldLetEachHostDecideOnItsOwnCpus() throws Exception {
         CpuSet cpus = CpuAffinity.allowed();
@@ -252,6 +257,7 @@ class MultiHostIT {
         }
     }
 
+    @Tag("hosts")
     @Test
     void shouldRunSameBuildOnClientAndServer(@TempDir Path directory) throws Exception {
         Path other = Files.copy(Path.of("target/benchmarks.jar"), directory.resolve("other.jar"));

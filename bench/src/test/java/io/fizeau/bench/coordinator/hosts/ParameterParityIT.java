@@ -50,7 +50,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * Each parameter of each suite is rejected with {@code --hosts}, or gives the row that a single host would measure. The setup of
  * that row then runs in this JVM until it requests its first remote process, which the coordinator must accept. No process starts.
  */
-@Tag("ci")
+@Tag("hosts")
 class ParameterParityIT {
     private static final List<String> ADDRESSES = List.of("192.0.2.1", "192.0.2.2");
 

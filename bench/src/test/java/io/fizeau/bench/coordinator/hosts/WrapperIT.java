@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A named java starts every measured process, and takes effect once in each. */
-@Tag("ci")
+@Tag("hosts")
 class WrapperIT {
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
     private static final String SHORT = "-wi 1 -w 100ms -i 1 -r 100ms";
@@ -123,7 +123,6 @@ class WrapperIT {
     }
 
     @ParameterizedTest
-    @Tag("hosts")
     @CsvSource({
         "failover --transports tcp-nio+raft -- -wi 0 -i 1 -r 100ms, ClusterNodeMain",
         "balancing -- -wi 0 -r 200ms -p policy=random -p load=0.5, RemoteServerPool"

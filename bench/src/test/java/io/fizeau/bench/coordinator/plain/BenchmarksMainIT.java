@@ -112,6 +112,7 @@ class BenchmarksMainIT {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldDropColumnsThatDoNotFitAndReportAFailedRow() throws IOException, InterruptedException {
         String spec = "tcp-nio?sendBuffer=262144&receiveBuffer=262144";
@@ -126,6 +127,7 @@ class BenchmarksMainIT {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldMeasureEachImpairmentOverItsOwnLink() throws IOException, InterruptedException {
         HostRequirements.assumeTun();
@@ -143,6 +145,7 @@ class BenchmarksMainIT {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldInvalidateARowWhoseDelayTheLinkCannotKeep() throws IOException, InterruptedException {
         HostRequirements.assumeTun();
@@ -153,6 +156,7 @@ class BenchmarksMainIT {
         }
     }
 
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(strings = {"-f 0", "-f 2 -wf 1"})
     void shouldInvalidateARowByWhatItsForksReport(String forks) throws IOException, InterruptedException {
@@ -188,6 +192,7 @@ class BenchmarksMainIT {
                 .containsPattern("\ninproc +~?[\\d.]+[kM]?/s");
     }
 
+    @Tag("release")
     @Test
     void shouldApplyOrRefuseEveryOptionOfJmh() throws IOException, InterruptedException {
         List<String> all = Stream.of(EFFECTS.keySet(), LISTINGS.keySet(), REFUSED)
@@ -256,6 +261,7 @@ class BenchmarksMainIT {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldFindTheBundledPluginsOfARelease() throws IOException, InterruptedException {
         Path lib = directory.resolve("release/lib");

@@ -6,12 +6,14 @@ import io.fizeau.bench.suite.ShortJmhRuns;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.results.RunResult;
 
+@Tag("release")
 class ConnectionBenchmarkIT extends ShortJmhRuns {
 
     static Stream<String> reliableKinds() {

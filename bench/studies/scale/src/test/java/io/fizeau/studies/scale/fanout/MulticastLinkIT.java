@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs multicast through the emulated switch, with losses that do not depend on timing. */
-@Tag("ci")
+@Tag("release")
 class MulticastLinkIT {
     @TempDir
     Path home;
