@@ -27,6 +27,7 @@ public final class ClockCalls {
     /** The tags and the two-byte fields of the two constants that name the new owner. */
     private static final int NEW_OWNER_OVERHEAD_BYTES = 6;
 
+    private final byte[] bytes;
     private final ByteBuffer file;
 
     /** The position of each constant's tag, by index; 0 if the index is unused. */
@@ -35,6 +36,7 @@ public final class ClockCalls {
     private final int poolEnd;
 
     private ClockCalls(final byte[] classFile) {
+        bytes = classFile;
         file = ByteBuffer.wrap(classFile);
         offsets = new int[file.getChar(COUNT_OFFSET)];
         int offset = COUNT_OFFSET + 2;
@@ -57,14 +59,14 @@ public final class ClockCalls {
     /** Returns a changed copy of a class file, or null if it calls no clock. */
     static byte @Nullable [] redirect(final byte[] classFile) {
         final ClockCalls calls = new ClockCalls(classFile);
-        ByteBuffer copy = null;
+        byte[] copy = null;
         for (final int offset : calls.offsets) {
             if (classFile[offset] == METHOD && calls.isClock(offset)) {
                 copy = copy == null ? calls.withNewOwner() : copy;
-                copy.putChar(offset + 1, (char) (calls.offsets.length + 1));
+                ByteBuffer.wrap(copy).putChar(offset + 1, (char) (calls.offsets.length + 1));
             }
         }
-        return copy == null ? null : copy.array();
+        return copy;
     }
 
     private boolean isClock(final int methodOffset) {
@@ -75,19 +77,21 @@ public final class ClockCalls {
     /** Returns the name of a class, or of a name and type. Both constants start with its index. */
     private String name(final int index) {
         final int offset = offsets[file.getChar(offsets[index] + 1)];
-        return new String(file.array(), offset + 3, file.getChar(offset + 1), StandardCharsets.ISO_8859_1);
+        return new String(bytes, offset + 3, file.getChar(offset + 1), StandardCharsets.ISO_8859_1);
     }
 
     /** Returns a copy whose pool ends with the name of the new owner and its class. */
-    private ByteBuffer withNewOwner() {
-        return ByteBuffer.allocate(file.capacity() + NEW_OWNER_OVERHEAD_BYTES + NEW_OWNER.length)
-                .put(file.array(), 0, poolEnd)
+    private byte[] withNewOwner() {
+        final byte[] copy = new byte[bytes.length + NEW_OWNER_OVERHEAD_BYTES + NEW_OWNER.length];
+        ByteBuffer.wrap(copy)
+                .put(bytes, 0, poolEnd)
                 .put(UTF8)
                 .putChar((char) NEW_OWNER.length)
                 .put(NEW_OWNER)
                 .put(CLASS)
                 .putChar((char) offsets.length)
-                .put(file.array(), poolEnd, file.capacity() - poolEnd)
+                .put(bytes, poolEnd, bytes.length - poolEnd)
                 .putChar(COUNT_OFFSET, (char) (offsets.length + 2));
+        return copy;
     }
 }
