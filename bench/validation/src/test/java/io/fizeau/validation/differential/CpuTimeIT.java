@@ -54,13 +54,25 @@ class CpuTimeIT extends DifferentialCases {
         checkWork(spec, rate, workUs, options, "");
     }
 
-    /** The work is timed by the wall clock, so a stall shortens it. The transport's own work adds to it, and at these rates its code is interpreted. */
+    /**
+     * The work is timed by the wall clock, so a stall shortens it. At these rates the transport's code is interpreted, and can take
+     * milliseconds of its own, so the reference is a run with next to no work.
+     */
     private void checkWork(String spec, long rate, long workUs, String options, String params) throws Exception {
-        CommandResult result = fizeau(
+        CommandResult idle = runWithWork(spec, rate, 1, options, params);
+        CommandResult busy = runWithWork(spec, rate, workUs, options, params);
+        for (String cpu : List.of(Metrics.CLIENT_CPU.id(), Metrics.SERVER_CPU.id())) {
+            // A thread that only waits may not be charged.
+            assertBetween(idle.secondary(cpu) / 1e3 / workUs, 0, 0.5);
+            assertBetween((busy.secondary(cpu) - idle.secondary(cpu)) / 1e3 / workUs, 0.8, 1.15);
+        }
+    }
+
+    private CommandResult runWithWork(String spec, long rate, long workUs, String options, String params)
+            throws Exception {
+        return fizeau(
                 "run --suites openloop --transports %s+fault?us=%s --rates %s --plugin %s%s%s -p service=constant:%sus%s",
                 spec, workUs, rate, PluginJars.faults(home), options, SHORT, workUs, params);
-        assertBetween(result.secondary(Metrics.CLIENT_CPU.id()) / 1e3 / workUs, 0.8, 1.25);
-        assertBetween(result.secondary(Metrics.SERVER_CPU.id()) / 1e3 / workUs, 0.8, 1.25);
     }
 
     /** Each side has one thread that polls without a pause. */
