@@ -19,6 +19,7 @@ public final class SliceClock {
     // plain load.
     private static long lagNs;
     private static long lagMs;
+    private static long startNs;
     private static long stopNs;
     private static long stopMs;
     private static int workerCount;
@@ -60,8 +61,12 @@ public final class SliceClock {
 
     /** Lets the clocks continue from where they stopped, unless another worker has done so. */
     public static synchronized void onIterationStart() {
-        if (workerCount++ == 0 && stopMs != 0) {
-            lagNs += System.nanoTime() - stopNs;
+        if (workerCount++ > 0) {
+            return;
+        }
+        startNs = System.nanoTime();
+        if (stopMs != 0) {
+            lagNs += startNs - stopNs;
             // Derived from lagNs, it could set this clock back by its rounding.
             lagMs += System.currentTimeMillis() - stopMs;
         }
@@ -72,5 +77,10 @@ public final class SliceClock {
         workerCount--;
         stopNs = System.nanoTime();
         stopMs = System.currentTimeMillis();
+    }
+
+    /** Returns for how long the clocks ran in the iteration that has just ended. */
+    public static synchronized long lastIterationNs() {
+        return stopNs - startNs;
     }
 }

@@ -7,6 +7,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -26,14 +28,17 @@ public final class SliceGate implements InternalProfiler {
 
     private final Path directory;
     private final boolean warmsUpAlone;
+    private final int slicesPerIteration;
     private @Nullable SliceChannel channel;
+    private @Nullable SliceLengths lengths;
     private long iterationCount;
 
     /** Creates the gate of the fork with the given directory. Called by JMH. */
     public SliceGate(final String directory) throws IOException {
         this.directory = Path.of(directory);
-        this.warmsUpAlone =
-                Boolean.parseBoolean(ForkFile.SETTINGS.read(this.directory).getProperty(WARMS_UP_ALONE));
+        final Properties settings = ForkFile.SETTINGS.read(this.directory);
+        this.warmsUpAlone = Boolean.parseBoolean(settings.getProperty(WARMS_UP_ALONE));
+        this.slicesPerIteration = Integer.parseInt(settings.getProperty(JmhMain.SLICES_PER_ITERATION));
     }
 
     @Override
@@ -69,7 +74,15 @@ public final class SliceGate implements InternalProfiler {
     @Override
     public Collection<? extends Result<?>> afterIteration(
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
-
+        if (iteration.getType() == IterationType.MEASUREMENT) {
+            final long lengthNs = iteration.getTime().convertTo(TimeUnit.NANOSECONDS);
+            if (lengths == null) {
+                lengths = new SliceLengths(lengthNs, slicesPerIteration);
+            }
+            // A fork's first iteration includes the trial's setup, which is no overrun.
+            IterationFields.setTimeNs(
+                    iteration, lengths.nextNs(iterationCount == 1 ? lengthNs : SliceClock.lastIterationNs()));
+        }
         return List.of();
     }
 }

@@ -4,7 +4,6 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -153,7 +152,7 @@ public final class WarmUpMonitor implements InternalProfiler {
         // The first iteration includes the trial's setup.
         warmUpNs += warmUpCount == 1 ? 0 : windowNs;
         if (limitNs > 0 && (warmUp.isSettled() || warmUpNs >= limitNs)) {
-            endWarmUp(iteration);
+            IterationFields.setCount(iteration, warmUpCount);
         }
     }
 
@@ -193,20 +192,6 @@ public final class WarmUpMonitor implements InternalProfiler {
             slowestNs = Math.max(slowestNs, (long) SliceSum.timeNs(ofThread, operations, benchmark.getTimeUnit()));
         }
         return slowestNs;
-    }
-
-    /** JMH has no API for this, but each of its versions reads the number of iterations again before every one. */
-    private void endWarmUp(final IterationParams iteration) {
-        for (Class<?> type = iteration.getClass(); type != null; type = type.getSuperclass()) {
-            try {
-                final Field count = type.getDeclaredField("count");
-                count.setAccessible(true);
-                count.setInt(iteration, warmUpCount);
-                return;
-            } catch (final ReflectiveOperationException ignored) {
-                // The field is in one of the classes that pad it. If it cannot be set, the warm-up runs to its limit.
-            }
-        }
     }
 
     /** A single iteration has no trend, but may be slower than the warm-up's last one. That it is faster says nothing. */

@@ -9,6 +9,7 @@ import io.fizeau.bench.agent.CpuThrottling;
 import io.fizeau.bench.agent.ForkExit;
 import io.fizeau.bench.agent.ForkFile;
 import io.fizeau.bench.agent.HotSpotPerfCounters;
+import io.fizeau.bench.agent.IterationFields;
 import io.fizeau.bench.agent.JitCompilers;
 import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.agent.JvmThreadKind;
@@ -18,6 +19,7 @@ import io.fizeau.bench.agent.SliceChannel;
 import io.fizeau.bench.agent.SliceClock;
 import io.fizeau.bench.agent.SliceExecutor;
 import io.fizeau.bench.agent.SliceGate;
+import io.fizeau.bench.agent.SliceLengths;
 import io.fizeau.bench.agent.SliceReady;
 import io.fizeau.bench.agent.SliceSum;
 import io.fizeau.bench.agent.SliceTurn;
@@ -51,6 +53,7 @@ final class AgentWorkspace implements AutoCloseable {
             ForkExit.class,
             ForkFile.class,
             HotSpotPerfCounters.class,
+            IterationFields.class,
             JitCompilers.class,
             JmhMain.class,
             JvmThreadKind.class,
@@ -59,6 +62,7 @@ final class AgentWorkspace implements AutoCloseable {
             SliceChannel.class,
             SliceExecutor.class,
             SliceGate.class,
+            SliceLengths.class,
             SliceReady.class,
             SliceSum.class,
             SliceTurn.class,

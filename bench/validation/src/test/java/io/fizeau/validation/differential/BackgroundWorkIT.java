@@ -27,17 +27,18 @@ class BackgroundWorkIT extends DifferentialCases {
 
     @Override
     Map<String, Executable> fixedCases() {
-        return Map.of(
-                "writer", () -> checkRatio("Writer"),
-                "timer", () -> checkRatio("Timer"),
-                "zgc", () -> checkRatio("Marking"),
-                "g1", () -> checkRatio("Refinement"),
-                "expiry", () -> checkRatio("Expiry"),
-                "refresh", () -> checkRatio("Refresh -p savedPercent=20"),
-                "ticker", () -> checkRatio("Window -p hasThread=true -p isOnNewSide=true -p percent=14"),
-                "leak", () -> checkLeak("[.]Leak"),
-                "sampled-leak", () -> checkLeak("SampledLeak"),
-                "ordinary", this::checkOrdinary);
+        return Map.ofEntries(
+                Map.entry("writer", () -> checkRatio("Writer")),
+                Map.entry("timer", () -> checkRatio("Timer")),
+                Map.entry("zgc", () -> checkRatio("Marking")),
+                Map.entry("g1", () -> checkRatio("Refinement")),
+                Map.entry("expiry", () -> checkRatio("Expiry")),
+                Map.entry("refresh", () -> checkRatio("Refresh -p savedPercent=20")),
+                Map.entry("long-timer", () -> checkRatio("Refresh -p percent=9 -p periodMs=685 -p isOnNewSide=true")),
+                Map.entry("ticker", () -> checkRatio("Window -p hasThread=true -p isOnNewSide=true -p percent=14")),
+                Map.entry("leak", () -> checkLeak("[.]Leak")),
+                Map.entry("sampled-leak", () -> checkLeak("SampledLeak")),
+                Map.entry("ordinary", this::checkOrdinary));
     }
 
     @Override
