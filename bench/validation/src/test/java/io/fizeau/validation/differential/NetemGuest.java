@@ -122,6 +122,30 @@ final class NetemGuest {
             }
             """;
 
+    /**
+     * Debian 12's guest restores the vector registers from a buffer of a fixed size. A host with AMX refuses that, and the guest
+     * panics. This library completes the buffer with the rest of the thread's state.
+     */
+    private static final String WHOLE_REGISTERS = """
+            #include <elf.h>
+            #include <string.h>
+            #include <sys/syscall.h>
+            #include <sys/uio.h>
+            #include <unistd.h>
+            enum { PEEKUSER = 3, GETREGSET = 0x4204, SETREGSET = 0x4205 };
+            long ptrace(int request, int pid, long address, void *data) {
+                static __attribute__((aligned(64))) char state[1 << 16];
+                struct iovec whole = {state, sizeof state}, *given = data;
+                long word;
+                if (request == SETREGSET && address == NT_X86_XSTATE && !syscall(SYS_ptrace, GETREGSET, pid, address, &whole)) {
+                    memcpy(state, given->iov_base, given->iov_len);
+                    data = &whole;
+                }
+                if (request > 0 && request <= PEEKUSER) return syscall(SYS_ptrace, request, pid, address, &word) ? -1 : word;
+                return syscall(SYS_ptrace, request, pid, address, data);
+            }
+            """;
+
     private final Path directory;
     private final StringBuilder paths = new StringBuilder();
     private final StringBuilder flows = new StringBuilder();
@@ -159,15 +183,18 @@ final class NetemGuest {
 
     /** Measures the latency on a path from the end of a warm-up, until shortly before its flows end. */
     void probe(String name, int warmUpSeconds, int perSecond) throws IOException, InterruptedException {
-        Files.writeString(directory.resolve("probe.c"), PROBE);
-        assertThat(new ProcessBuilder("gcc", "-O2", "-o", "probe", "probe.c")
-                        .directory(directory.toFile())
-                        .inheritIO()
-                        .start()
-                        .waitFor())
-                .isZero();
+        compile("probe", PROBE);
         flows.append("probe %s %d %d %d &\n"
                 .formatted(name, warmUpSeconds, perSecond, seconds - warmUpSeconds - PROBE_MARGIN_SECONDS));
+    }
+
+    private Path compile(String name, String source, String... options) throws IOException, InterruptedException {
+        Files.writeString(directory.resolve(name + ".c"), source);
+        ProcessBuilder gcc = new ProcessBuilder("gcc", "-O2", "-o", name, name + ".c");
+        gcc.command().addAll(List.of(options));
+        assertThat(gcc.directory(directory.toFile()).inheritIO().start().waitFor())
+                .isZero();
+        return directory.resolve(name);
     }
 
     /** Returns a percentile of that latency in milliseconds. */
@@ -186,7 +213,7 @@ final class NetemGuest {
         Files.writeString(init, PROLOGUE + paths + flows + "wait\necho o >/proc/sysrq-trigger\nsleep 10\n");
         Files.setPosixFilePermissions(init, PosixFilePermissions.fromString("rwx------"));
         Path log = directory.resolve("guest.log");
-        Process guest = new ProcessBuilder(
+        ProcessBuilder builder = new ProcessBuilder(
                         "linux.uml",
                         "mem=900M",
                         "rootfstype=hostfs",
@@ -198,8 +225,13 @@ final class NetemGuest {
                         "con0=null,fd:1",
                         "quiet")
                 .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
+                .redirectOutput(log.toFile());
+        builder.environment()
+                .put(
+                        "LD_PRELOAD",
+                        compile("registers.so", WHOLE_REGISTERS, "-shared", "-fPIC")
+                                .toString());
+        Process guest = builder.start();
         try {
             boolean hasEnded = guest.waitFor(seconds + BOOT_AND_EXIT_SECONDS, TimeUnit.SECONDS);
             assertThat(hasEnded).as(Files.readString(log)).isTrue();
