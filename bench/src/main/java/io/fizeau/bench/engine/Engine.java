@@ -10,9 +10,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -29,7 +32,9 @@ public final class Engine {
     private final RunWriter writer;
     private final ProgressListener progress;
     private final BooleanSupplier isInterrupted;
-    private final ScenarioRunner scenarioRunner;
+    private final UnslicedForks unslicedForks = new UnslicedForks(this::isStopped);
+    private final List<ScenarioRunner> runners = new ArrayList<>();
+    private final Map<PlannedRow, ScenarioRunner> runnerByRow = new HashMap<>();
     private final Map<PlannedRow, Integer> consecutiveFailures = new HashMap<>();
     private final Map<PlannedRow, Duration> forkTimes = new HashMap<>(); // each row's share of its last round
     private final Set<String> failedServers = new HashSet<>();
@@ -68,27 +73,38 @@ public final class Engine {
         this.writer = writer;
         this.progress = progress;
         this.isInterrupted = isInterrupted;
-        this.scenarioRunner =
-                new ScenarioRunner(schedule, writer, launchers, availableBytes, progress, this::isStopped);
+        final Function<PlannedRow, ForkLauncher> launcher = row -> Objects.requireNonNull(launchers.get(row.variant()));
+        final ScenarioRunner.Context context = new ScenarioRunner.Context(
+                schedule,
+                writer,
+                launcher,
+                new GroupStarter(launcher, availableBytes),
+                unslicedForks,
+                progress,
+                this::isStopped);
+        for (final PlannedScenario scenario : schedule.scenarios()) {
+            final ScenarioRunner runner = new ScenarioRunner(scenario, context);
+            runners.add(runner);
+            scenario.rows().forEach(row -> runnerByRow.put(row, runner));
+        }
     }
 
     /**
-     * Runs all rounds. Stops early if the run is interrupted or a file cannot be written.
+     * Runs all rounds. Stops early if the run is interrupted or a file cannot be written. The run remains incomplete, because another
+     * schedule may follow.
      *
      * @param sequentialStop adds rounds for the scenarios that have no verdict yet; empty to run exactly the scheduled rounds.
      */
     public RunOutcome run(final Optional<SequentialStop> sequentialStop) {
-        final List<List<PlannedRow>> stages =
-                sequentialStop.map(stop -> stop.stages(schedule)).orElse(List.of(schedule.rows()));
+        writer.onScenarios(schedule.scenarios());
         final Set<PlannedRow> laterRows = new HashSet<>(schedule.rows());
-        int finishedRounds = 0;
-        for (final List<PlannedRow> stage : stages) {
+        for (final List<PlannedRow> stage : schedule.stages()) {
             stage.forEach(laterRows::remove);
             sequentialStop.ifPresent(stop -> {
                 stop.beginStage(stage, shareOfTime(laterRows));
                 writer.onStoppingStatus(stop.status(), schedule.rounds());
             });
-            finishedRounds = runStage(Set.copyOf(stage), laterRows, sequentialStop);
+            runStage(Set.copyOf(stage), laterRows, sequentialStop);
             if (isStopped()) {
                 break;
             }
@@ -96,11 +112,6 @@ public final class Engine {
                 progress.onSuiteEnd(writer::read);
             }
         }
-        scenarioRunner.close();
-        final boolean isComplete = !isStopped();
-        writer.finish(
-                isComplete,
-                isComplete ? "" : RunOutcome.stopReason("in round " + (finishedRounds + 1), writer.writeError()));
         return new RunOutcome(!isStopped(), writer.writeError(), failedForkCount);
     }
 
@@ -113,33 +124,35 @@ public final class Engine {
                         / Math.max(1, schedule.estimatedDuration().toMillis());
     }
 
-    /** Runs all rounds of some rows, and returns the number of the finished ones. */
-    private int runStage(
+    /** Runs all rounds of some rows. */
+    private void runStage(
             final Set<PlannedRow> rows,
             final Set<PlannedRow> laterRows,
             final Optional<SequentialStop> sequentialStop) {
-        final Predicate<PlannedRow> isNeeded = row -> rows.contains(row)
+        final IntFunction<Predicate<PlannedRow>> isNeeded = round -> row -> rows.contains(row)
                 && !isAbandoned(row)
-                && sequentialStop.map(stop -> stop.needsMoreRounds(row)).orElse(true);
+                && sequentialStop.map(stop -> stop.needsMoreRounds(row, round)).orElse(true);
         int rounds = schedule.rounds();
         int finishedRounds = 0;
         while (finishedRounds < rounds && !isStopped() && !rows.stream().allMatch(this::isAbandoned)) {
-            recordedTime = recordedTime.plus(runRound(finishedRounds, isNeeded));
+            recordedTime = recordedTime.plus(runRound(finishedRounds, isNeeded.apply(finishedRounds)));
             if (isStopped()) {
                 break;
             }
             finishedRounds++;
             if (sequentialStop.isPresent()) {
                 final SequentialStop stop = sequentialStop.get();
-                stop.onRoundEnd(writer, finishedRounds, recordedTime.plus(scenarioRunner.controlTime()), forkTimes);
+                final Duration elapsed =
+                        runners.stream().map(ScenarioRunner::unrecordedTime).reduce(recordedTime, Duration::plus);
+                stop.onRoundEnd(writer, finishedRounds, elapsed, forkTimes);
                 rounds = stop.plannedRounds(finishedRounds);
                 writer.onStoppingStatus(stop.status(), rounds);
             }
-            final Map<PlannedRow, Integer> remaining = new HashMap<>(remainingForks(isNeeded, finishedRounds, rounds));
+            final Map<PlannedRow, Integer> remaining =
+                    new HashMap<>(remainingForks(isNeeded.apply(finishedRounds), finishedRounds, rounds));
             remaining.putAll(remainingForks(laterRows::contains, 0, schedule.rounds()));
             progress.onRoundEnd(rounds, remaining);
         }
-        return finishedRounds;
     }
 
     private Map<PlannedRow, Integer> remainingForks(
@@ -159,31 +172,33 @@ public final class Engine {
 
     /** Returns the time spent on the recorded forks, which excludes the time for which the run was suspended. */
     private Duration runRound(final int round, final Predicate<PlannedRow> isNeeded) {
-        scenarioRunner.beginRound(round, isNeeded);
+        final List<List<PlannedRow>> scenarios = schedule.executionOrder(round).stream()
+                .map(rows -> rows.stream().filter(isNeeded).toList())
+                .filter(rows -> !rows.isEmpty())
+                .toList();
+        unslicedForks.beginRound(scenarios.stream().flatMap(List::stream).toList());
         final int firstIndex = writer.forkCount();
         Duration elapsedTime = Duration.ZERO;
-        for (final List<PlannedRow> scenario : schedule.executionOrder(round)) {
+        for (final List<PlannedRow> rows : scenarios) {
             final List<ForkOutcome> outcomes = new ArrayList<>();
-            final List<PlannedRow> rows = scenario.stream().filter(isNeeded).toList();
-            scenarioRunner.run(rows, writer.forkCount(), round, (row, outcome) -> {
+            final ScenarioRunner runner = Objects.requireNonNull(runnerByRow.get(rows.getFirst()));
+            runner.run(rows, round, this::isAbandoned, (row, forkRound, outcome) -> {
                 outcomes.add(outcome);
                 final int orderInRound = writer.forkCount() - firstIndex;
                 if (isInterrupted.getAsBoolean() && !outcome.isOk()) {
-                    writer.add(row, round, orderInRound, outcome.asInterrupted());
+                    writer.add(row, forkRound, orderInRound, outcome.asInterrupted());
                     return;
                 }
-                writer.add(row, round, orderInRound, outcome);
+                writer.add(row, forkRound, orderInRound, outcome);
                 recordOutcome(row, outcome);
             });
             if (isStopped()) {
                 return elapsedTime;
             }
             final Duration scenarioTime = ForkOutcome.wallClockTime(outcomes);
-            rows.forEach(row -> forkTimes.put(row, scenarioTime.dividedBy(rows.size())));
+            rows.forEach(row -> forkTimes.put(row, scenarioTime.dividedBy(Math.max(1, outcomes.size()))));
             elapsedTime = elapsedTime.plus(scenarioTime);
-            if (!rows.isEmpty()) {
-                progress.onScenarioEnd(writer::read);
-            }
+            progress.onScenarioEnd(writer::read);
         }
         writer.onRoundEnd();
         return elapsedTime;

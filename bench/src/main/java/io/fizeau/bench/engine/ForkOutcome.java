@@ -3,6 +3,7 @@ package io.fizeau.bench.engine;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -22,6 +23,7 @@ import org.openjdk.jmh.results.RunResult;
  * @param notes metadata about its setup.
  * @param findings what the fork reported about itself.
  * @param serverMetadata the JVM metadata of a server that the fork started, or an empty map.
+ * @param files its histogram logs and tables, in a temporary directory of its own. Their names start with a number.
  * @param startedAt the start time.
  * @param endedAt the end time.
  */
@@ -31,6 +33,7 @@ public record ForkOutcome(
         Map<Note, String> notes,
         List<ForkFinding> findings,
         Map<String, String> serverMetadata,
+        List<Path> files,
         Instant startedAt,
         Instant endedAt) {
     /** Returns whether the fork produced a result. */
@@ -47,17 +50,22 @@ public record ForkOutcome(
     public ForkOutcome withNotes(final Map<Note, String> extraNotes) {
         final Map<Note, String> merged = new TreeMap<>(notes);
         merged.putAll(extraNotes);
-        return new ForkOutcome(result, reason, merged, findings, serverMetadata, startedAt, endedAt);
+        return new ForkOutcome(result, reason, merged, findings, serverMetadata, files, startedAt, endedAt);
+    }
+
+    /** Returns a copy with other files. */
+    public ForkOutcome withFiles(final List<Path> newFiles) {
+        return new ForkOutcome(result, reason, notes, findings, serverMetadata, newFiles, startedAt, endedAt);
     }
 
     /** Returns a copy with other findings. */
     public ForkOutcome withFindings(final List<ForkFinding> newFindings) {
-        return new ForkOutcome(result, reason, notes, newFindings, serverMetadata, startedAt, endedAt);
+        return new ForkOutcome(result, reason, notes, newFindings, serverMetadata, files, startedAt, endedAt);
     }
 
     /** Returns a copy with another result, or else with the reason why there is none. */
     public ForkOutcome withResult(final @Nullable RunResult newResult, final String failure) {
-        return new ForkOutcome(newResult, failure, notes, findings, serverMetadata, startedAt, endedAt);
+        return new ForkOutcome(newResult, failure, notes, findings, serverMetadata, files, startedAt, endedAt);
     }
 
     /** Returns the reason for the failure of a fork, iteration or slice that exceeded its timeout. */
@@ -68,13 +76,23 @@ public record ForkOutcome(
 
     /** Returns a copy without a result, for a fork that was aborted because the run was interrupted. */
     public ForkOutcome asInterrupted() {
-        return new ForkOutcome(null, "interrupted", notes, findings, serverMetadata, startedAt, Instant.now())
+        return new ForkOutcome(
+                        null, "interrupted", notes, findings, serverMetadata, List.of(), startedAt, Instant.now())
                 .withNotes(Map.of(Notes.INTERRUPTED, "true"));
     }
 
     /** Returns whether the fork produced a result, and saw no violation. */
     boolean isSound() {
         return isOk() && !hasViolation();
+    }
+
+    /** Returns whether the fork reported that slices distort it, or that it cannot have them. */
+    boolean isDueToSlices() {
+        return notes.containsKey(Notes.UNSLICED) || notes.containsKey(Notes.SLICE_DISTORTION);
+    }
+
+    boolean failedRegardlessOfSlices() {
+        return !isOk() && !isDueToSlices();
     }
 
     /** Returns the time during which at least one of the forks was running. */

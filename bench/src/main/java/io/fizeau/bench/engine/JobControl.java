@@ -76,19 +76,14 @@ public final class JobControl {
         isShuttingDown = true;
     }
 
-    /**
-     * Runs an unsliced fork, and repeats it if the user suspended the run meanwhile.
-     *
-     * @param onDiscard deletes the files of a fork before it is repeated.
-     */
-    public static ForkOutcome repeatIfSuspended(final Supplier<ForkOutcome> fork, final Runnable onDiscard) {
+    /** Runs an unsliced fork, and repeats it if the user suspended the run meanwhile. */
+    public static ForkOutcome repeatIfSuspended(final Supplier<ForkOutcome> fork) {
         while (true) {
             final int suspensionCount = awaitRunning();
             final ForkOutcome outcome = fork.get();
             if (suspensionCount == suspensionCount() || isShuttingDown || outcome.hasViolation()) {
                 return outcome;
             }
-            onDiscard.run();
         }
     }
 

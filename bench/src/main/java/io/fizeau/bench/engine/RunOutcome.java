@@ -15,14 +15,4 @@ public record RunOutcome(boolean isComplete, String writeError, long failedForks
         }
         return "INCOMPLETE: " + (writeError.isEmpty() ? "interrupted. " : writeError + ". Earlier results are kept. ");
     }
-
-    /**
-     * Returns the manifest's reason for an incomplete run.
-     *
-     * @param position where the run ended, such as {@code in round 3}.
-     * @param writeError the write error; empty if the run was interrupted.
-     */
-    public static String stopReason(final String position, final String writeError) {
-        return writeError.isEmpty() ? "interrupted " + position : "stopped " + position + ": " + writeError;
-    }
 }

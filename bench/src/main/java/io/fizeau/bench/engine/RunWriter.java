@@ -2,6 +2,7 @@ package io.fizeau.bench.engine;
 
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.StoppingStatus;
+import java.util.List;
 import java.util.Optional;
 
 /** The run folder, as the engine writes it. A write error does not throw; see {@link #writeError()}. Used by one thread. */
@@ -17,14 +18,14 @@ public interface RunWriter {
      */
     void add(PlannedRow row, int round, int orderInRound, ForkOutcome outcome);
 
-    /** Returns the number of recorded forks, including failed ones. */
+    /** Returns the number of forks that were ever added, which is the index of the next. */
     int forkCount();
 
-    /** Deletes the files of a fork that is not recorded. */
-    void discardFork(int index);
+    /** Records scenarios that are about to run. */
+    void onScenarios(List<PlannedScenario> scenarios);
 
-    /** Moves the files of a fork that is not recorded yet to the position of a discarded fork. */
-    void renumberFork(int index, int newIndex);
+    /** Records the new method of a scenario, and drops its forks that have a result and no violation. */
+    void onMethodChange(PlannedScenario scenario);
 
     /** Records that a row gets no more forks. */
     void abandon(PlannedRow row, String reason);
@@ -34,13 +35,6 @@ public interface RunWriter {
 
     /** Records that a round has completed. */
     void onRoundEnd();
-
-    /**
-     * Writes the final manifest.
-     *
-     * @param reason why the run stopped early, or empty.
-     */
-    void finish(boolean isComplete, String reason);
 
     /** Returns the first write error, with the file name and the reason; empty if there was none. */
     String writeError();

@@ -12,27 +12,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /**
  * The forks that the engine runs, and their order. Immutable.
  *
- * @param scenarios the groups of rows that are compared with each other; none is empty.
  * @param rounds the number of rounds, which sequential stopping may raise.
+ * @param isSequential whether a scenario has a fork in every round until it stops. Otherwise its own rounds are spread over all.
  * @param seed determines the order of the forks and of their slices.
  * @param forkTimes the estimated duration of a fork of each row, including its start-up.
- * @param slicedRows the rows that alternate in time slices with the other such rows of their scenario.
- * @param controlledRows the sliced rows whose code is not known to tolerate slices, so that lone forks must confirm their results.
- * @param unslicedReasons for other rows, the reason that the result should state.
  */
 public record Schedule(
-        List<List<PlannedRow>> scenarios,
+        List<PlannedScenario> scenarios,
         int rounds,
+        boolean isSequential,
         long seed,
-        Map<PlannedRow, Duration> forkTimes,
-        Set<PlannedRow> slicedRows,
-        Set<PlannedRow> controlledRows,
-        Map<PlannedRow, String> unslicedReasons) {
+        Map<PlannedRow, Duration> forkTimes) {
     /** The increment of SplitMix64 (Steele, Lea, Flood: Fast splittable pseudorandom number generators, 2014). */
     private static final long GOLDEN_GAMMA = 0x9e3779b97f4a7c15L;
 
@@ -41,40 +37,95 @@ public record Schedule(
 
     /** Copies the collections. */
     public Schedule {
-        scenarios = scenarios.stream().map(List::copyOf).toList();
+        scenarios = List.copyOf(scenarios);
         forkTimes = Map.copyOf(forkTimes);
-        slicedRows = Set.copyOf(slicedRows);
-        controlledRows = Set.copyOf(controlledRows);
-        unslicedReasons = Map.copyOf(unslicedReasons);
+    }
+
+    /** Returns a schedule with as many fixed rounds as its scenarios need. */
+    public static Schedule of(
+            final List<PlannedScenario> scenarios, final long seed, final Map<PlannedRow, Duration> forkTimes) {
+        return new Schedule(
+                scenarios,
+                scenarios.stream().mapToInt(PlannedScenario::rounds).max().orElse(0),
+                false,
+                seed,
+                forkTimes);
     }
 
     /** Returns the rows of all scenarios. */
     public List<PlannedRow> rows() {
-        return scenarios.stream().flatMap(List::stream).toList();
+        return scenarios.stream().flatMap(scenario -> scenario.rows().stream()).toList();
     }
 
-    /** Returns the schedule of some rows, with as many rounds as they need. */
+    /** Returns the scenario of a row. */
+    public PlannedScenario scenario(final PlannedRow row) {
+        return scenarios.stream()
+                .filter(scenario -> scenario.rows().contains(row))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the rows whose slices need a control. */
+    public Set<PlannedRow> controlledRows() {
+        return scenarios.stream()
+                .flatMap(scenario -> scenario.controlledRows().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the schedule of some rows, with as many fixed rounds as they need. */
     public Schedule only(final Predicate<PlannedRow> isIncluded) {
-        final List<List<PlannedRow>> kept = scenarios.stream()
-                .map(scenario -> scenario.stream().filter(isIncluded).toList())
-                .filter(scenario -> !scenario.isEmpty())
-                .toList();
-        return new Schedule(
-                kept,
-                kept.stream()
-                        .mapToInt(scenario -> scenario.get(0).rounds())
-                        .max()
-                        .orElse(0),
+        return of(
+                scenarios.stream()
+                        .map(scenario -> scenario.only(isIncluded))
+                        .filter(scenario -> !scenario.rows().isEmpty())
+                        .toList(),
                 seed,
-                forkTimes,
-                slicedRows.stream().filter(isIncluded).collect(Collectors.toSet()),
-                controlledRows.stream().filter(isIncluded).collect(Collectors.toSet()),
-                unslicedReasons);
+                forkTimes);
     }
 
-    /** Returns the number of forks in all rounds. */
+    /** Returns a copy with another number of rounds. */
+    public Schedule withRounds(final int newRounds) {
+        return new Schedule(scenarios, newRounds, isSequential, seed, forkTimes);
+    }
+
+    /** Returns a copy for sequential stopping. */
+    public Schedule sequential() {
+        return new Schedule(scenarios, rounds, true, seed, forkTimes);
+    }
+
+    /** Returns a copy in which each scenario has the given stage. */
+    public Schedule inStages(final ToIntFunction<PlannedScenario> stage) {
+        return new Schedule(
+                scenarios.stream()
+                        .map(scenario -> scenario.inStage(stage.applyAsInt(scenario)))
+                        .toList(),
+                rounds,
+                isSequential,
+                seed,
+                forkTimes);
+    }
+
+    /** Returns the rows of each stage, in the order in which they run. */
+    List<List<PlannedRow>> stages() {
+        final Map<Integer, List<PlannedRow>> stages = new TreeMap<>();
+        scenarios.forEach(scenario ->
+                stages.computeIfAbsent(scenario.stage(), _ -> new ArrayList<>()).addAll(scenario.rows()));
+        return List.copyOf(stages.values());
+    }
+
+    /** Returns the number of forks in all planned rounds. */
     public int forkCount() {
-        return rows().stream().mapToInt(row -> Math.min(row.rounds(), rounds)).sum();
+        return rows().stream().mapToInt(this::forkCount).sum();
+    }
+
+    /** Returns the number of forks of a row in its planned rounds. */
+    public int forkCount(final PlannedRow row) {
+        return Math.min(row.rounds(), rounds);
+    }
+
+    /** Returns the number of forks that a row can have from one zero-based round up to another, which is excluded. */
+    int forkCount(final PlannedRow row, final int fromRound, final int toRound) {
+        return forksBefore(forkCount(row), toRound) - forksBefore(forkCount(row), fromRound);
     }
 
     /** Returns the estimated duration of all forks. */
@@ -84,22 +135,16 @@ public record Schedule(
 
     /** Returns the duration of all forks, given that of one fork of each row. */
     public Duration estimatedDuration(final Function<PlannedRow, Duration> forkTime) {
+        final Set<PlannedRow> controlledRows = controlledRows();
         return rows().stream()
                 .map(row -> forkTime.apply(row)
-                        .multipliedBy(
-                                (long) forkCount(row, 0, rounds) + (controlledRows.contains(row) ? CONTROL_FORKS : 0)))
+                        .multipliedBy((long) forkCount(row) + (controlledRows.contains(row) ? CONTROL_FORKS : 0)))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Returns the estimated duration of a fork of a row; zero if it has no estimate. */
     public Duration forkTime(final PlannedRow row) {
         return forkTimes.getOrDefault(row, Duration.ZERO);
-    }
-
-    /** Returns the number of forks of a row from one zero-based round up to another, which is excluded. */
-    public int forkCount(final PlannedRow row, final int fromRound, final int toRound) {
-        final int rowRounds = Math.min(row.rounds(), rounds);
-        return forksBefore(rowRounds, toRound) - forksBefore(rowRounds, fromRound);
     }
 
     /**
@@ -112,8 +157,9 @@ public record Schedule(
     public List<List<PlannedRow>> executionOrder(final int round) {
         final List<List<PlannedRow>> orderedScenarios = new ArrayList<>();
         long scenarioSeed = SplitMix64.mix(seed);
-        for (final List<PlannedRow> scenarioRows : scenarios) {
-            final int scenarioRounds = scenarioRows.get(0).rounds();
+        for (final PlannedScenario scenario : scenarios) {
+            final List<PlannedRow> scenarioRows = scenario.rows();
+            final int scenarioRounds = scenario.rounds();
             scenarioSeed = SplitMix64.mix(scenarioSeed + GOLDEN_GAMMA);
             if (forksBefore(scenarioRounds, round + 1) > forksBefore(scenarioRounds, round)) {
                 final int forkIndex = forksBefore(scenarioRounds, round);
@@ -130,11 +176,10 @@ public record Schedule(
     }
 
     /**
-     * Returns the number of forks of a row that precede a round. A row's forks are spread evenly over the rounds,
-     * starting in round 0.
+     * Returns the number of forks of a row that precede a round. Its first is in round 0.
      */
     private int forksBefore(final int rowRounds, final int round) {
-        return (int) -Math.floorDiv(-(long) round * rowRounds, Math.max(1, rounds));
+        return isSequential ? round : (int) Math.ceilDiv((long) round * rowRounds, Math.max(1, rounds));
     }
 
     /** Returns the values of each parameter that has more than one value, in planning order. */

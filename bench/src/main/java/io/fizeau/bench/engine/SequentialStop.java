@@ -7,12 +7,11 @@ import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The progress of a sequential run: which rows need more rounds, and when to stop. Not thread-safe. */
@@ -25,27 +24,21 @@ public final class SequentialStop {
 
     private final SequentialStoppingRule rule;
     private final boolean growsWithWork;
-    private final Function<PlannedRow, String> stageName;
     private Duration timeLimit;
     private StoppingStatus status;
-    private Set<RowKey> stageRows = Set.of();
+    private List<PlannedRow> stageRows = List.of();
+    private int minRounds; // of the row that needs the most
     private double shareOfLimit = 1;
     private StoppingState earlierState = StoppingState.RESOLVED;
-    private Set<RowKey> unresolvedRows = Set.of();
+    private Set<PlannedRow> unresolvedRows = Set.of();
 
     /**
      * Creates the stopping state. Only time spent in forks counts towards the time limit. The first interim analysis
      * takes place even if the limit has been exceeded.
      *
      * @param growsWithWork whether {@link #LIMIT_FACTOR} can raise the limit.
-     * @param stageName rows with the same name finish their rounds before those with the next name start.
      */
-    public SequentialStop(
-            final SequentialStoppingRule rule,
-            final Duration timeLimit,
-            final boolean growsWithWork,
-            final Function<PlannedRow, String> stageName) {
-        this.stageName = stageName;
+    public SequentialStop(final SequentialStoppingRule rule, final Duration timeLimit, final boolean growsWithWork) {
         this.rule = rule;
         this.growsWithWork = growsWithWork;
         this.timeLimit = timeLimit;
@@ -55,13 +48,6 @@ public final class SequentialStop {
     /** Returns a time limit that grows with the work, given the time up to the first analysis. */
     public static Duration grownLimit(final Duration limit, final Duration firstRounds) {
         return Collections.max(List.of(limit, firstRounds.multipliedBy(LIMIT_FACTOR)));
-    }
-
-    /** Returns the groups of rows that run one after the other. */
-    List<List<PlannedRow>> stages(final Schedule schedule) {
-        return List.copyOf(schedule.rows().stream()
-                .collect(Collectors.groupingBy(stageName, LinkedHashMap::new, Collectors.toList()))
-                .values());
     }
 
     /**
@@ -74,8 +60,9 @@ public final class SequentialStop {
             earlierState = status.state();
         }
         status = status.withState(StoppingState.RUNNING);
-        stageRows = rows.stream().map(SequentialStop::key).collect(Collectors.toSet());
-        unresolvedRows = stageRows;
+        stageRows = rows;
+        minRounds = rows.stream().mapToInt(PlannedRow::rounds).max().orElse(0);
+        unresolvedRows = Set.copyOf(rows);
         shareOfLimit = share;
     }
 
@@ -87,6 +74,9 @@ public final class SequentialStop {
      * Returns the total number of rounds at the next interim analysis, or the finished rounds if the run has stopped.
      */
     int plannedRounds(final int finishedRounds) {
+        if (finishedRounds < minRounds) {
+            return minRounds;
+        }
         return status.state() == StoppingState.RUNNING ? rule.roundsAtNextLook(finishedRounds) : finishedRounds;
     }
 
@@ -94,8 +84,8 @@ public final class SequentialStop {
      * Returns whether a row takes part in the next round. A resolved scenario is resumed if a later interim analysis
      * finds it unresolved again.
      */
-    boolean needsMoreRounds(final PlannedRow row) {
-        return unresolvedRows.contains(key(row));
+    boolean needsMoreRounds(final PlannedRow row, final int finishedRounds) {
+        return finishedRounds < row.rounds() || unresolvedRows.contains(row);
     }
 
     private static RowKey key(final PlannedRow row) {
@@ -113,25 +103,32 @@ public final class SequentialStop {
             final Duration elapsed,
             final Map<PlannedRow, Duration> forkTimes) {
 
-        if (growsWithWork && finishedRounds == rule.roundsAtNextLook(0)) {
+        if (growsWithWork && finishedRounds == minRounds) {
             timeLimit = grownLimit(timeLimit, elapsed);
             status = new StoppingStatus(rule.precision(), timeLimit.toSeconds(), status.state());
         }
         final boolean isLook = rule.roundsAtNextLook(finishedRounds - 1) == finishedRounds;
         // The analysis at the time limit replaces all remaining ones, so it does not increase the type I error rate.
         final boolean isLastAnalysis =
-                !isLook && finishedRounds >= rule.roundsAtNextLook(0) && isOutOfTime(elapsed, forkTimes);
-        if (!isLook && !isLastAnalysis) {
+                !isLook && finishedRounds >= minRounds && isOutOfTime(finishedRounds, elapsed, forkTimes);
+        if (!isLook && !isLastAnalysis && finishedRounds != minRounds) {
             return;
         }
         final Optional<RunEvaluation> evaluation = writer.read().map(RunEvaluation::interim);
-        unresolvedRows = evaluation.map(rule::unresolvedRows).orElse(Set.of()).stream()
-                .filter(stageRows::contains)
+        final Set<RowKey> unresolved = evaluation.map(rule::unresolvedRows).orElse(Set.of());
+        // For a row that needs more than the first look's rounds, the test after them replaces that look. Others get no
+        // further one.
+        final Predicate<PlannedRow> isTested = row -> isLook || isLastAnalysis || row.rounds() == finishedRounds;
+        unresolvedRows = stageRows.stream()
+                .filter(row -> unresolved.contains(key(row)) || (!isTested.test(row) && unresolvedRows.contains(row)))
                 .collect(Collectors.toSet());
+        if (finishedRounds < minRounds) {
+            return;
+        }
         if (unresolvedRows.isEmpty()) {
             status = status.withState(
                     evaluation.filter(rule::isTestable).isPresent() ? earlierState : StoppingState.NOTHING_TESTABLE);
-        } else if (isLastAnalysis || isOutOfTime(elapsed, forkTimes)) {
+        } else if (isLastAnalysis || isOutOfTime(finishedRounds, elapsed, forkTimes)) {
             status = status.withState(StoppingState.TIME_LIMIT);
         } else if (rule.roundsAtNextLook(finishedRounds) == 0) {
             status = status.withState(StoppingState.MAX_ROUNDS);
@@ -139,9 +136,10 @@ public final class SequentialStop {
     }
 
     /** Returns whether another round would end after the time limit. */
-    private boolean isOutOfTime(final Duration elapsed, final Map<PlannedRow, Duration> forkTimes) {
+    private boolean isOutOfTime(
+            final int finishedRounds, final Duration elapsed, final Map<PlannedRow, Duration> forkTimes) {
         final Duration end = forkTimes.entrySet().stream()
-                .filter(row -> needsMoreRounds(row.getKey()))
+                .filter(row -> needsMoreRounds(row.getKey(), finishedRounds))
                 .map(Map.Entry::getValue)
                 .reduce(elapsed, Duration::plus);
         return end.toMillis() > shareOfLimit * timeLimit.toMillis();

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.ToDoubleFunction;
@@ -109,9 +108,9 @@ final class SliceControl {
         attemptCount = 0;
     }
 
-    /** Returns the failed fork of a row, if no further attempt has shown whether slices caused it. */
-    Optional<ForkOutcome> unexplainedFailure(final PlannedRow row) {
-        return Optional.ofNullable(unexplainedFailures.get(row));
+    /** Returns the failed forks of which no further attempt has shown whether slices caused them. */
+    Map<PlannedRow, ForkOutcome> unexplainedFailures() {
+        return new LinkedHashMap<>(unexplainedFailures);
     }
 
     private static String describe(final String quantity, final double factor) {

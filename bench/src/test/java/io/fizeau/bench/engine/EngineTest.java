@@ -21,6 +21,8 @@ import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.ManifestScenario;
+import io.fizeau.results.run.MeasurementMethod;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Row;
@@ -43,7 +45,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntToDoubleFunction;
@@ -71,6 +72,8 @@ class EngineTest {
     private Map<String, Integer> ownRounds = Map.of();
     private boolean isControlled;
     private boolean isSliced = true;
+    private boolean isBySuite;
+    private boolean isFinished = true;
     private RunChecks checks = RunChecks.DEFAULT;
     private BooleanSupplier isInterrupted = () -> false;
     private LongSupplier availableBytes = () -> Long.MAX_VALUE;
@@ -186,10 +189,101 @@ class EngineTest {
         forks.script("b", Fate.IS_DISTORTED, Fate.SUCCEEDS, Fate.IS_DISTORTED, Fate.IS_DISTORTED);
         Run run = run(3);
 
-        assertThat(run.manifest().forks()).hasSize(6).allMatch(ForkEntry::ok);
+        assertThat(Collections.frequency(forks.events, "unsliced b")).isEqualTo(3);
+        assertThat(run.manifest().forks())
+                .hasSize(6)
+                .allMatch(
+                        entry -> entry.ok() && entry.notes().get(Notes.UNSLICED).contains("IS_DISTORTED"));
+    }
+
+    @Test
+    void shouldReplaceTheEarlierRoundsOfAScenarioThatChangesItsMethod() {
+        benchmarks = List.of("x.Bench.one");
+        forks.sliceFactor = row -> 0.5;
+        forks.script("b", Fate.SUCCEEDS, Fate.SUCCEEDS, Fate.REFUSES_SLICES);
+
+        Run run = run(4);
+
+        assertThat(run.rows()).hasSize(2).allSatisfy(row -> {
+            assertThat(row.forks()).map(fork -> fork.entry().round()).containsExactly(0, 1, 2, 3);
+            assertThat(row.forks()).map(ForkMetrics::timeNs).containsOnly(100.0);
+            assertThat(Validity.of(run, row).isValid()).isTrue();
+        });
+        assertThat(run.manifest().rounds().finished()).isEqualTo(4);
+        assertThat(run.manifest().scenarios())
+                .extracting(
+                        ManifestScenario::method,
+                        ManifestScenario::rounds,
+                        scenario -> scenario.rows().size())
+                .containsExactly(tuple(MeasurementMethod.ALONE, 4, 2));
+        assertThat(run.location().resolve("jmh").toFile().list()).hasSize(8);
+        assertThat(RunReader.read(run.location().resolve("jmh.json")).rows())
+                .flatMap(Row::forks)
+                .map(ForkMetrics::timeNs)
+                .hasSize(8)
+                .containsOnly(100.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CRASHES", "CORRUPTS"})
+    void shouldKeepAnEarlierFailureWhenTheMethodChanges(Fate fate) {
+        forks.script("b", fate, Fate.REFUSES_SLICES);
+
+        Run run = run(2);
+
         assertThat(entries(run, "b"))
-                .extracting(entry -> entry.notes().get(Notes.UNSLICED))
-                .containsExactly(null, "IS_DISTORTED", "IS_DISTORTED");
+                .extracting(ForkEntry::round, ForkEntry::ok)
+                .containsExactly(tuple(0, false), tuple(1, true));
+        assertThat(entries(run, "a")).extracting(ForkEntry::round).containsExactly(0, 1);
+    }
+
+    @Test
+    void shouldStartWithBlocksIfALoneForkNeedsThem() {
+        isControlled = true;
+        forks.needsBlocks = true;
+        forks.sliceFactor = row -> 0.5;
+        forks.longSliceFactor = row -> 1;
+
+        Run run = run(2);
+
+        assertThat(forks.events).containsOnlyOnce("unsliced a", "unsliced b");
+        assertThat(run.rows()).flatMap(Row::forks).map(ForkMetrics::timeNs).containsOnly(100.0);
+        assertThat(run.manifest().scenarios())
+                .extracting(ManifestScenario::method)
+                .containsExactly(MeasurementMethod.BLOCKS);
+    }
+
+    @Test
+    void shouldNotSliceAfterAnObstacleEvenIfTheOtherControlFails() {
+        isControlled = true;
+        forks.notesAlone.put("a", Map.of(Notes.UNSLICED, "background work"));
+        forks.crashingAlone.add("b");
+
+        assertThat(entries(run(1), "b")).extracting(ForkEntry::ok).containsExactly(false);
+        assertThat(forks.events).allMatch(event -> event.startsWith("unsliced"));
+    }
+
+    @Test
+    void shouldLeaveItToTheCallerToCompleteARun() {
+        isFinished = false;
+
+        assertThat(run(1).manifest().complete()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0", "6, 0", "10, 600"})
+    void shouldStopNoScenarioBeforeItsOwnRounds(int ownRoundCount, int limitSeconds) {
+        benchmarks = List.of("x.Bench.one", "x.Bench.two");
+        ownRounds = Map.of("x.Bench.two", ownRoundCount);
+        forks.timeNs = row -> row.name().equals("a") ? 100 : 120;
+        SequentialStoppingRule rule = new SequentialStoppingRule(0, RunChecks.DEFAULT);
+
+        Run run = run(4, Optional.of(new SequentialStop(rule, Duration.ofSeconds(limitSeconds), false)));
+
+        assertThat(RunEvaluation.of(run).comparisons())
+                .extracting(comparison -> comparison.ratio().pairs(), MetricComparison::verdict)
+                .containsExactlyInAnyOrder(tuple(4, Verdict.WORSE), tuple(ownRoundCount, Verdict.WORSE));
+        assertThat(run.manifest().stopping().orElseThrow().state()).isEqualTo(StoppingState.RESOLVED);
     }
 
     @Test
@@ -329,7 +423,7 @@ class EngineTest {
 
         assertThat(entries)
                 .extracting(entry -> entry.notes().get(Notes.SLICE_GROUP))
-                .containsExactly("0", "0", null);
+                .containsExactly("0", "0", "2");
         assertThat(entries.get(2).notes().get(Notes.UNSLICED)).contains("memory");
     }
 
@@ -374,7 +468,7 @@ class EngineTest {
         Run run = run(
                 4,
                 Optional.of(new SequentialStop(
-                        new SequentialStoppingRule(0, RunChecks.DEFAULT), Duration.ofSeconds(250), false, row -> "")));
+                        new SequentialStoppingRule(0, RunChecks.DEFAULT), Duration.ofSeconds(250), false)));
 
         // Four rounds take about 165 s, and each further one about 21 s.
         assertThat(RunEvaluation.of(run).comparisons())
@@ -418,6 +512,7 @@ class EngineTest {
     }
 
     private Run runBySuite() {
+        isBySuite = true;
         benchmarks = List.of("x.Bench.noisy", "x.Bench.steady");
         forks.warmUp = Duration.ofSeconds(10);
         int[] count = {0};
@@ -427,10 +522,7 @@ class EngineTest {
         return run(
                 4,
                 Optional.of(new SequentialStop(
-                        new SequentialStoppingRule(0, RunChecks.DEFAULT),
-                        Duration.ofSeconds(260),
-                        false,
-                        PlannedRow::benchmark)));
+                        new SequentialStoppingRule(0, RunChecks.DEFAULT), Duration.ofSeconds(260), false)));
     }
 
     @Test
@@ -562,7 +654,7 @@ class EngineTest {
     }
 
     private static SequentialStop gateStop(Duration timeLimit, boolean growsWithWork) {
-        return new SequentialStop(new SequentialStoppingRule(0, MemoryRun.GATE), timeLimit, growsWithWork, row -> "");
+        return new SequentialStop(new SequentialStoppingRule(0, MemoryRun.GATE), timeLimit, growsWithWork);
     }
 
     private RunEvaluation runGate(Duration timeLimit) {
@@ -590,7 +682,7 @@ class EngineTest {
         for (int trial = 0; trial < trials; trial++) {
             MemoryRun run = new MemoryRun(template);
             run(
-                    schedule(Verdict.MIN_ROUNDS),
+                    schedule(Verdict.MIN_ROUNDS).sequential(),
                     run,
                     new SweepProgress(new Terminal(out, false, 80)),
                     Optional.of(stop.get()));
@@ -630,16 +722,21 @@ class EngineTest {
                             ownRounds.getOrDefault(benchmark, rounds)))
                     .toList());
         }
-        Set<PlannedRow> rows = forks.sharesForks || !isSliced
-                ? Set.of()
-                : scenarios.stream().flatMap(List::stream).collect(Collectors.toSet());
         Map<PlannedRow, Duration> times =
                 scenarios.stream().flatMap(List::stream).collect(Collectors.toMap(row -> row, row -> forks.warmUp));
-        return new Schedule(scenarios, rounds, 1, times, rows, isControlled ? rows : Set.of(), Map.of());
+        return Schedule.of(
+                        scenarios.stream()
+                                .map(rows -> forks.sharesForks || !isSliced
+                                        ? PlannedScenario.alone(rows, "")
+                                        : PlannedScenario.sliced(rows, row -> isControlled))
+                                .toList(),
+                        1,
+                        times)
+                .inStages(scenario -> isBySuite ? benchmarks.indexOf(scenario.label()) : 0);
     }
 
     private Run run(int rounds, Optional<SequentialStop> stop) {
-        Schedule schedule = schedule(rounds);
+        Schedule schedule = stop.isPresent() ? schedule(rounds).sequential() : schedule(rounds);
         BuildInfo build = new BuildInfo("", "", "", "", Map.of());
         List<Variant> entries = variants.stream()
                 .map(name -> new Variant(
@@ -658,19 +755,21 @@ class EngineTest {
                 List.of(),
                 List.of(),
                 Optional.empty(),
+                Optional.empty(),
                 entries,
                 checks);
         EtaEstimator eta = new EtaEstimator(schedule, any -> Duration.ZERO, ExtraWork.NONE, () -> forks.nowNs);
-        run(
-                schedule,
-                new RunRecorder(folder, schedule, "", List.of(), List.of(), metadata),
-                new PlainProgress(out, eta, () -> forks.nowNs),
-                stop);
+        RunRecorder recorder = new RunRecorder(folder, schedule, "", List.of(), List.of(), metadata);
+        RunOutcome outcome = run(schedule, recorder, new PlainProgress(out, eta, () -> forks.nowNs), stop);
+        if (isFinished) {
+            recorder.finish(outcome);
+        }
         return folder.reader().readAllForks();
     }
 
-    private void run(Schedule schedule, RunWriter writer, ProgressListener progress, Optional<SequentialStop> stop) {
-        new Engine(
+    private RunOutcome run(
+            Schedule schedule, RunWriter writer, ProgressListener progress, Optional<SequentialStop> stop) {
+        return new Engine(
                         schedule,
                         variants.stream().collect(Collectors.toMap(name -> name, name -> forks)),
                         writer,

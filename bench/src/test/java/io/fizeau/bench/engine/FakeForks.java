@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToIntFunction;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Mode;
@@ -81,9 +80,11 @@ public final class FakeForks implements ForkLauncher {
     /** The factor by which slices change a row's time. */
     ToDoubleFunction<PlannedRow> sliceFactor = row -> 1;
 
-    /** The factor that replaces it once the slices are lengthened; null if they cannot be. */
+    /** The factor in blocks; null if there are none. */
     @Nullable
     ToDoubleFunction<PlannedRow> longSliceFactor;
+
+    boolean needsBlocks;
 
     /** The names of the rows whose lone forks crash. */
     final Set<String> crashingAlone = new HashSet<>();
@@ -113,7 +114,7 @@ public final class FakeForks implements ForkLauncher {
     }
 
     @Override
-    public ForkOutcome run(PlannedRow row, int index, int round) {
+    public ForkOutcome run(PlannedRow row, int round) {
         events.add("unsliced " + row.name());
         unslicedRounds.computeIfAbsent(row, any -> new ArrayList<>()).add(round);
         long startNs = nowNs;
@@ -124,9 +125,9 @@ public final class FakeForks implements ForkLauncher {
     }
 
     @Override
-    public Map<PlannedRow, ForkOutcome> runShared(List<PlannedRow> rows, ToIntFunction<PlannedRow> indexes, int round) {
+    public Map<PlannedRow, ForkOutcome> runShared(List<PlannedRow> rows, int round) {
         if (!sharesForks) {
-            return ForkLauncher.super.runShared(rows, indexes, round);
+            return ForkLauncher.super.runShared(rows, round);
         }
         List<PlannedRow> shared = rows.stream()
                 .filter(row -> row.variant().equals(rows.get(0).variant()))
@@ -137,25 +138,25 @@ public final class FakeForks implements ForkLauncher {
             if (row.benchmark().equals(failingBenchmark)) {
                 return Map.of(row, outcome(null, "crashed", Map.of(), List.of(), nowNs));
             }
-            outcomes.put(row, run(row, indexes.applyAsInt(row), round));
+            outcomes.put(row, run(row, round));
         }
         return outcomes;
     }
 
     @Override
-    public GroupMember launchSliced(PlannedRow row, int index, Runnable idleTask) {
+    public GroupMember launchSliced(PlannedRow row, boolean isBlock, Runnable idleTask) {
         Fate fate = fates.getOrDefault(row.name(), new ArrayDeque<>()).poll();
-        return new FakeMember(row, fate == null ? Fate.SUCCEEDS : fate);
+        return new FakeMember(row, fate == null ? Fate.SUCCEEDS : fate, isBlock ? longSliceFactor : sliceFactor);
     }
 
     @Override
-    public boolean lengthenSlices(PlannedRow row) {
-        if (longSliceFactor == null) {
-            return false;
-        }
-        sliceFactor = longSliceFactor;
-        longSliceFactor = null;
-        return true;
+    public boolean hasBlocks(PlannedRow row) {
+        return longSliceFactor != null;
+    }
+
+    @Override
+    public boolean needsBlocks(PlannedRow row, ForkOutcome lone) {
+        return needsBlocks;
     }
 
     private ForkOutcome outcome(
@@ -170,6 +171,7 @@ public final class FakeForks implements ForkLauncher {
                 notes,
                 findings,
                 Map.of(),
+                List.of(),
                 Instant.EPOCH.plusNanos(startNs),
                 Instant.EPOCH.plusNanos(nowNs));
     }
@@ -252,6 +254,7 @@ public final class FakeForks implements ForkLauncher {
     private final class FakeMember implements GroupMember {
         private final PlannedRow row;
         private final Fate fate;
+        private final ToDoubleFunction<PlannedRow> factor;
         private final long startNs = nowNs;
         private long stateEnteredNs = nowNs;
         private long turnEndNs = Math.max(nowNs, warmUpEndNs) + warmUp.toNanos();
@@ -261,7 +264,8 @@ public final class FakeForks implements ForkLauncher {
         private boolean hasExited;
         private String abortReason = "";
 
-        FakeMember(PlannedRow row, Fate fate) {
+        FakeMember(PlannedRow row, Fate fate, ToDoubleFunction<PlannedRow> factor) {
+            this.factor = factor;
             this.row = row;
             this.fate = fate;
             liveCount++;
@@ -338,7 +342,7 @@ public final class FakeForks implements ForkLauncher {
             List<ForkFinding> findings =
                     fate == Fate.CORRUPTS ? List.of(ForkFinding.deliveryFault("corrupt")) : List.of();
             return fate == Fate.SUCCEEDS && hasExited
-                    ? FakeForks.this.outcome(result(row, sliceFactor.applyAsDouble(row)), "", notes, findings, startNs)
+                    ? FakeForks.this.outcome(result(row, factor.applyAsDouble(row)), "", notes, findings, startNs)
                     : FakeForks.this.outcome(
                             null, abortReason.isEmpty() ? fate.name() : abortReason, notes, findings, startNs);
         }

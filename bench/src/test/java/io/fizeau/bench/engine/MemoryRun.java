@@ -57,6 +57,8 @@ final class MemoryRun implements RunWriter {
                 List.of(),
                 List.of(),
                 Optional.empty(),
+                Optional.empty(),
+                List.of(),
                 List.of(),
                 status,
                 Optional.empty(),
@@ -113,14 +115,13 @@ final class MemoryRun implements RunWriter {
     }
 
     @Override
-    public void discardFork(int index) {}
+    public void onScenarios(List<PlannedScenario> scenarios) {}
 
     @Override
-    public void renumberFork(int index, int newIndex) {}
+    public void onMethodChange(PlannedScenario scenario) {
+        scenario.rows().forEach(row -> forks.remove(new RowKey(row.benchmark(), row.params())));
+    }
 
     @Override
     public void abandon(PlannedRow row, String reason) {}
-
-    @Override
-    public void finish(boolean isComplete, String reason) {}
 }

@@ -79,7 +79,7 @@ class SliceControlTest {
             forks.counters = any -> Map.of(Counter.MAX_IN_FLIGHT, 10.0);
             forks.clientCpuNs = 50 * hostFactor;
             forks.processCpuNs = knowsServerCpu ? (50 + 3 * random.nextGaussian()) * hostFactor : 0;
-            outcomes.put(row, forks.run(row, 0, 0));
+            outcomes.put(row, forks.run(row, 0));
         }
         return outcomes;
     }
@@ -102,7 +102,7 @@ class SliceControlTest {
             String side = "side" + outcomes.size();
             PlannedRow row = new PlannedRow("x.B.b", Map.of("variant", side), side, "", 1);
             forks.timeNs = any -> 100 * time;
-            outcomes.put(row, forks.run(row, 0, 0));
+            outcomes.put(row, forks.run(row, 0));
         }
         return outcomes;
     }

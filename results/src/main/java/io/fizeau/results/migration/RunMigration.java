@@ -15,8 +15,8 @@ public final class RunMigration {
     private static final String STORED_SCHEMA = "storedSchema";
 
     /** The step at index 0 reads version 1. Version 5 only added a form of chart. */
-    private static final List<RunStep> STEPS =
-            List.of(new Manifest1(), new Manifest2(), new Manifest3(), manifest -> {}, new Manifest5());
+    private static final List<RunStep> STEPS = List.of(
+            new Manifest1(), new Manifest2(), new Manifest3(), manifest -> {}, new Manifest5(), new Manifest6());
 
     private final List<RunStep> steps;
 

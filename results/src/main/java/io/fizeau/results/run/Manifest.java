@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
  * @param skipped the transports that were skipped, with the reason.
  * @param hosts the hosts of a multi-host run, the client's first; otherwise empty.
  * @param networkPath the real path to the server; empty if it is unknown, emulated or loopback.
+ * @param project the commit of the measured jar or plug-in; empty if there is none, or it is not in a git working tree.
+ * @param scenarios the scenarios of the stages that have begun or are certain; none for a sweep.
  * @param forks the forks in execution order.
  * @param stopping the stopping rule of a sequential run; empty for a fixed number of rounds.
  * @param sweep the goal and result of a sweep; empty for any other run.
@@ -53,6 +55,8 @@ public record Manifest(
         List<SkippedTransport> skipped,
         List<ManifestHost> hosts,
         Optional<ManifestPath> networkPath,
+        Optional<ProjectCommit> project,
+        List<ManifestScenario> scenarios,
         List<ForkEntry> forks,
         Optional<StoppingStatus> stopping,
         Optional<SweepResult> sweep,
@@ -61,7 +65,7 @@ public record Manifest(
         String impairment,
         ComparisonPlan comparison) {
     /** The schema that this release writes. {@code RunMigration} converts the earlier ones. */
-    public static final String SCHEMA = "fizeau.manifest/6";
+    public static final String SCHEMA = "fizeau.manifest/7";
 
     /**
      * Returns the commit of a run's or a variant's build, with the suffix {@code -dirty} if the build had local

@@ -28,6 +28,9 @@ import tools.jackson.databind.node.MissingNode;
 /** Converts {@code manifest.json} to a {@link Manifest}. Tolerates absent fields. */
 final class ManifestReader {
 
+    /** A longer one comes from a damaged file or a wrong clock. */
+    private static final Duration MAX_FORK_DURATION = Duration.ofDays(365);
+
     private ManifestReader() {}
 
     static Manifest read(final JsonNode root, final RunFiles files) {
@@ -72,6 +75,11 @@ final class ManifestReader {
                 root.path("skipped").valueStream().map(ManifestReader::skipped).toList(),
                 root.path("hosts").valueStream().map(ManifestReader::host).toList(),
                 networkPath(root.path("networkPath")),
+                project(root.path("project")),
+                root.path("scenarios")
+                        .valueStream()
+                        .map(ManifestReader::scenario)
+                        .toList(),
                 forks(root.path("forks")),
                 stopping(root.path("stopping")),
                 sweep(root.path("sweep")),
@@ -90,6 +98,28 @@ final class ManifestReader {
                 order,
                 texts(root.path("selectedParams")),
                 checks(root.path("checks")));
+    }
+
+    private static Optional<ProjectCommit> project(final JsonNode node) {
+        return node.isObject()
+                ? Optional.of(new ProjectCommit(text(node, "commit"), text(node, "date"), flag(node, "dirty", false)))
+                : Optional.empty();
+    }
+
+    private static ManifestScenario scenario(final JsonNode node) {
+        return new ManifestScenario(
+                integer(node, "stage", 0),
+                integer(node, "rounds", 0),
+                Stream.of(MeasurementMethod.values())
+                        .filter(method -> method.name().equals(text(node, "method")))
+                        .findFirst()
+                        .orElse(null),
+                text(node, "reason"),
+                node.path("rows").valueStream().map(ManifestReader::rowKey).toList());
+    }
+
+    private static RowKey rowKey(final JsonNode node) {
+        return new RowKey(text(node, "benchmark"), textMap(node.path("params")));
     }
 
     private static RoundCounts rounds(final JsonNode node) {
@@ -232,7 +262,7 @@ final class ManifestReader {
                     integer(node, "index", entries.size()),
                     integer(node, "round", 0),
                     text(node, "file"),
-                    new RowKey(text(node, "benchmark"), textMap(node.path("params"))),
+                    rowKey(node),
                     text(node, "status").equals("OK"),
                     text(node, "reason"),
                     report.notes(),
@@ -253,8 +283,9 @@ final class ManifestReader {
 
     private static Optional<Duration> duration(final JsonNode fork) {
         try {
-            return Optional.of(
-                    Duration.between(Instant.parse(text(fork, "startedAt")), Instant.parse(text(fork, "endedAt"))));
+            return Optional.of(Duration.between(
+                            Instant.parse(text(fork, "startedAt")), Instant.parse(text(fork, "endedAt"))))
+                    .filter(duration -> !duration.isNegative() && duration.compareTo(MAX_FORK_DURATION) < 0);
         } catch (final DateTimeParseException e) {
             return Optional.empty();
         }

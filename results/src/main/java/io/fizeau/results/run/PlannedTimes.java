@@ -56,6 +56,11 @@ public record PlannedTimes(
         return warmUp.plus(furtherWarmUp).compareTo(minWarmUp) < 0 || measurement.compareTo(minMeasurement) < 0;
     }
 
+    /** Returns a copy with another fixed warm-up. */
+    public PlannedTimes withWarmUp(final Duration time) {
+        return new PlannedTimes(time, warmUpLimit, measurement, extensionLimit, minWarmUp, minMeasurement);
+    }
+
     /** Returns a copy that requires at least the given measurement. */
     public PlannedTimes requiring(final Duration time) {
         return new PlannedTimes(

@@ -1,10 +1,11 @@
 package io.fizeau.results.run;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * A parsed run: a run folder, a packed run, or a JMH JSON file of any project.
@@ -49,23 +50,14 @@ public record Run(
         return new Run(location, files, manifest, hasManifest, remaining, problems, interventions);
     }
 
-    /**
-     * Returns a filter for the forks of the first rounds. The default run finishes one suite before the next starts at round 0,
-     * so all forks of the earlier suites pass. So do those of a finished screening.
-     */
+    /** Returns a filter for the forks of the first rounds of the last stage that has begun, and for all forks of the earlier stages. */
     public Predicate<ForkEntry> inFirstRounds(final int count) {
-        final List<ForkEntry> forks = manifest.forks();
-        final int firstIndex = manifest.stopping().isEmpty() || RunParts.isSubmitted(files)
+        final Map<RowKey, Integer> stages = new HashMap<>();
+        manifest.scenarios().forEach(scenario -> scenario.rows().forEach(row -> stages.put(row, scenario.stage())));
+        final int lastStage = manifest.forks().isEmpty()
                 ? 0
-                : IntStream.range(1, forks.size())
-                        .filter(i -> forks.get(i).round() < forks.get(i - 1).round())
-                        .map(i -> forks.get(i).index())
-                        .reduce(0, Math::max);
-        final boolean isScreened = forks.stream()
-                .anyMatch(fork -> TuningStage.CONFIRMATION.includes(fork.key().params()));
-        return fork -> fork.index() < firstIndex
-                || fork.round() < count
-                || (isScreened && TuningStage.SCREENING.includes(fork.key().params()));
+                : stages.getOrDefault(manifest.forks().getLast().key(), 0);
+        return fork -> stages.getOrDefault(fork.key(), lastStage) < lastStage || fork.round() < count;
     }
 
     /** Returns whether the run tunes the options of a transport. */

@@ -30,6 +30,7 @@ public final class RunParts {
     private static final String ROUND = "round";
     private static final String TRANSPORTS = "transports";
     private static final String VARIANTS = "variants";
+    private static final String SCENARIOS = "scenarios";
     private static final String SWEEP = "sweep";
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -163,6 +164,11 @@ public final class RunParts {
         shareJvms(merged, manifests);
         merged.set(TRANSPORTS, transports(manifests));
         merged.set(VARIANTS, variants(manifests));
+        merged.putArray(SCENARIOS)
+                .addAll(manifests.stream()
+                        .flatMap(manifest -> manifest.path(SCENARIOS).valueStream())
+                        .distinct()
+                        .toList());
         mergeSweeps(merged);
         final ArrayNode forks = merged.putArray(FORKS);
         int firstRound = 0;

@@ -13,6 +13,7 @@ import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestHost;
 import io.fizeau.results.run.Notes;
+import io.fizeau.results.run.ProjectCommit;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
@@ -184,9 +185,17 @@ final class RunHeader {
         return Phrases.joinNonEmpty(
                 ", ",
                 version.isEmpty() ? "" : "fizeau " + version,
-                commit.isEmpty()
-                        ? ""
-                        : "commit " + commit.substring(0, Math.min(10, commit.length())) + modifiedSuffix);
+                commit.isEmpty() ? "" : "commit " + shortHash(commit) + modifiedSuffix,
+                manifest.project().map(RunHeader::describe).orElse(""));
+    }
+
+    private static String describe(final ProjectCommit project) {
+        return "measuring commit " + shortHash(project.commit()) + " of "
+                + project.date().split("T", -1)[0] + (project.dirty() ? " (modified)" : "");
+    }
+
+    private static String shortHash(final String commit) {
+        return commit.substring(0, Math.min(10, commit.length()));
     }
 
     String machine() {

@@ -19,18 +19,15 @@ import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.PlannedTimes;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.TckOutcome;
-import io.fizeau.results.run.TuningStage;
-import io.fizeau.results.run.Variant;
 import io.fizeau.results.suite.Metrics;
-import io.fizeau.results.suite.SuiteDescriptor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -287,19 +284,16 @@ final class ValidityRules {
 
     /** Checks for forks that are missing in a finished round. Sweeps are exempt because they have no rounds. */
     private static Stream<Finding> checkMissingForks(final Run run, final Row row) {
-        if (!run.hasManifest() || run.manifest().sweep().isPresent() || runsInEveryNthRound(run, row)) {
+        if (run.manifest().sweep().isPresent()) {
             return Stream.empty();
         }
 
+        final Set<RowKey> partners = run.manifest().scenarios().stream()
+                .filter(scenario -> scenario.rows().contains(row.key()))
+                .flatMap(scenario -> scenario.rows().stream())
+                .collect(Collectors.toSet());
         final Set<Integer> missingRounds = run.rows().stream()
-                .filter(other -> other.key().benchmark().equals(row.key().benchmark()))
-                .filter(other -> other.key()
-                        .param(TuningStage.PARAMETER)
-                        .equals(row.key().param(TuningStage.PARAMETER)))
-                // A scenario of a sequential run can pause, if a later analysis finds it unresolved again.
-                .filter(other -> run.manifest().stopping().isEmpty()
-                        || row.key().variant().isEmpty()
-                        || scenario(other).equals(scenario(row)))
+                .filter(other -> partners.contains(other.key()))
                 .flatMap(other -> rounds(other).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         missingRounds.removeAll(rounds(row));
@@ -319,20 +313,6 @@ final class ValidityRules {
                         "{missing:fork} missing: no fork in round {rounds}",
                         missingRounds.size(),
                         missingRounds.stream().map(round -> "" + (round + 1)).collect(Collectors.joining(", "))));
-    }
-
-    private static boolean runsInEveryNthRound(final Run run, final Row row) {
-        final Set<Integer> rounds = rounds(row);
-        final int planned = run.manifest().rounds().planned();
-        return rounds.size() > 1
-                && planned > 0
-                && rounds.stream().allMatch(round -> round < planned && round * rounds.size() % planned == 0);
-    }
-
-    private static Map<String, String> scenario(final Row row) {
-        final Map<String, String> params = new HashMap<>(row.key().params());
-        params.keySet().removeAll(List.of(Variant.PARAMETER, SuiteDescriptor.TRANSPORT));
-        return params;
     }
 
     private static Set<Integer> rounds(final Row row) {

@@ -1,8 +1,12 @@
 package io.fizeau.bench.protocol;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The files that a fork writes for the coordinator: the notes file, which holds the fork's metadata, and its sibling
@@ -33,6 +37,17 @@ public final class ForkFiles {
             AtomicFile.write(path, content.getBytes(StandardCharsets.UTF_8));
         } catch (final IOException e) {
             System.err.println("cannot write the notes of this fork to " + path + ": " + e);
+        }
+    }
+
+    /** Returns the finished histogram logs and tables in a fork's directory. */
+    public static List<Path> resultFiles(final Path forkDirectory) {
+        try (Stream<Path> files = Files.list(forkDirectory)) {
+            return files.filter(file -> String.valueOf(file.getFileName()).matches("\\d+-.*\\.(hlog|csv)"))
+                    .sorted()
+                    .toList();
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read the files of a fork: " + e.getMessage(), e);
         }
     }
 }

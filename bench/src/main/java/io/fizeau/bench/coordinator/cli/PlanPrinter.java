@@ -207,8 +207,7 @@ final class PlanPrinter implements RunListener {
         println(plan.rows()
                         .tuning()
                         .map(PlanPrinter::describeStages)
-                        .orElse(size + ", " + NumberFormats.pluralize(schedule.rounds(), "round")
-                                + fewerRounds(schedule) + ", "
+                        .orElse(size + ", " + rounds(plan) + ", "
                                 + NumberFormats.pluralize(plan.rows().forkCount(), unit(plan.rows())))
                 + ", about " + eta.text() + " in total; seed " + schedule.seed());
         if (context.isDryRun()) {
@@ -264,6 +263,17 @@ final class PlanPrinter implements RunListener {
 
     private static String unit(final RowPlan rows) {
         return rows.sendsRequests() ? "trial" : "fork";
+    }
+
+    private static String rounds(final Plan plan) {
+        final Schedule schedule = plan.schedule();
+        final String most = NumberFormats.pluralize(schedule.rounds(), "round");
+        if (plan.experiment().jar().isEmpty()) {
+            return most + fewerRounds(schedule);
+        }
+        final int fewest =
+                schedule.rows().stream().mapToInt(PlannedRow::rounds).min().orElse(schedule.rounds());
+        return fewest < schedule.rounds() ? fewest + " to " + most : most;
     }
 
     /** Names the suites that run in only some of the rounds; empty if there are none. */

@@ -1,7 +1,7 @@
 package io.fizeau.bench.coordinator.jar;
 
 import io.fizeau.bench.common.settings.Terminal;
-import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.results.run.RowKey;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,8 +43,8 @@ final class ImpactAnalysis {
     Selection select() throws IOException, InterruptedException {
         final Map<RowKey, String> reasons = new HashMap<>();
         final Map<String, List<JarFork>> forksByVariant = new LinkedHashMap<>();
-        for (final List<PlannedRow> scenario : plan.schedule().scenarios()) {
-            final List<JarFork> forks = scenario.stream().map(plan::fork).toList();
+        for (final PlannedScenario scenario : plan.schedule().scenarios()) {
+            final List<JarFork> forks = scenario.rows().stream().map(plan::fork).toList();
             difference
                     .declaredReason(forks)
                     .ifPresent(reason -> reasons.put(forks.get(0).benchmark().key(), reason));

@@ -112,6 +112,10 @@ record JarBenchmark(
                 : variant.executable();
     }
 
+    int threadCount(final int cpuCount) {
+        return threads.equals("max") ? cpuCount : Integer.parseInt(threads);
+    }
+
     BenchmarkListEntry entry() {
         return declaration.entry();
     }

@@ -169,7 +169,7 @@ record JarFork(
     }
 
     /** Returns why slices would not give JMH's result; empty if only an experiment can tell. */
-    Optional<String> unslicedReason(final Options options) {
+    Optional<String> unslicedReason(final Options options, final int cpuCount) {
         final String reason;
         if (benchmark.mode() == Mode.SingleShotTime
                 || measurement.batchSize() > 1
@@ -181,6 +181,8 @@ record JarFork(
             reason = "-prof and -gc act on every iteration";
         } else if (declaredTimeout.isPresent() && !benchmark.threads().equals("1")) {
             reason = "its threads may block until the timeout at the end of each slice";
+        } else if (!benchmark.threads().equals("1") && benchmark.threadCount(cpuCount) >= cpuCount) {
+            reason = "with a thread on every CPU, its threads cannot start and end a slice together";
         } else if (warmUp.total().isZero()) {
             reason = "it measures cold code";
         } else if (benchmark.jvmArgs(variant()).stream()

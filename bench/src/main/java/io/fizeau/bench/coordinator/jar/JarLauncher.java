@@ -6,8 +6,6 @@ import io.fizeau.bench.agent.JmhMain;
 import io.fizeau.bench.agent.SliceExecutor;
 import io.fizeau.bench.agent.SliceGate;
 import io.fizeau.bench.agent.WarmUpMonitor;
-import io.fizeau.bench.common.pin.CpuAffinity;
-import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.engine.ForkLauncher;
 import io.fizeau.bench.engine.ForkOutcome;
@@ -66,14 +64,12 @@ final class JarLauncher implements ForkLauncher {
     }
 
     @Override
-    public ForkOutcome run(final PlannedRow row, final int index, final int round) {
-        final ForkOutcome outcome = JobControl.repeatIfSuspended(
-                () -> runOnce(
-                        plan.fork(row),
-                        List.of(),
-                        List.of(),
-                        plan.schedule().slicedRows().contains(row)),
-                () -> {});
+    public ForkOutcome run(final PlannedRow row, final int round) {
+        final ForkOutcome outcome = JobControl.repeatIfSuspended(() -> runOnce(
+                plan.fork(row),
+                List.of(),
+                List.of(),
+                plan.schedule().scenario(row).isSliced()));
         invocationNsByScenario.merge(
                 row.scenarioLabel(), Long.parseLong(outcome.notes().getOrDefault(Notes.INVOCATION_NS, "0")), Math::max);
         final RunResult result = outcome.result();
@@ -87,7 +83,7 @@ final class JarLauncher implements ForkLauncher {
 
     /** Runs a fork alone, with further options for JMH and for the JVM. Repeats it if the run was suspended meanwhile. */
     ForkOutcome run(final JarFork fork, final List<String> jmhOptions, final List<String> jvmOptions) {
-        return JobControl.repeatIfSuspended(() -> runOnce(fork, jmhOptions, jvmOptions, false), () -> {});
+        return JobControl.repeatIfSuspended(() -> runOnce(fork, jmhOptions, jvmOptions, false));
     }
 
     private ForkOutcome runOnce(
@@ -129,7 +125,8 @@ final class JarLauncher implements ForkLauncher {
     }
 
     @Override
-    public GroupMember launchSliced(final PlannedRow row, final int index, final Runnable idleTask) throws IOException {
+    public GroupMember launchSliced(final PlannedRow row, final boolean isBlock, final Runnable idleTask)
+            throws IOException {
         final JarFork fork = plan.fork(row);
         final Path directory = newDirectory();
         final List<String> gate = List.of("-prof", SliceGate.class.getName() + ':' + directory);
@@ -167,12 +164,10 @@ final class JarLauncher implements ForkLauncher {
 
     /** A fixed warm-up would get less CPU time than under JMH, and threads that lack a CPU would take other branches. */
     private boolean canShareWarmUp(final JarFork fork) {
-        final String threads = fork.benchmark().threads();
         return fork.isAdaptive()
-                && !threads.equals("max")
-                && Integer.parseInt(threads)
-                                * plan.schedule().scenarios().get(0).size()
-                        <= CpuTopology.ofThisHost().cpuCount(CpuAffinity.allowed());
+                && fork.benchmark().threadCount(plan.cpuCount())
+                                * plan.schedule().scenarios().getFirst().rows().size()
+                        <= plan.cpuCount();
     }
 
     @Override

@@ -5,9 +5,12 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.AFFECTED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FLAMEGRAPH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SEED;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLURM;
 
+import io.fizeau.bench.common.pin.CpuAffinity;
+import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
 import io.fizeau.bench.coordinator.experiment.JarArguments;
@@ -16,6 +19,7 @@ import io.fizeau.bench.coordinator.plan.RowPlan;
 import io.fizeau.bench.coordinator.runfolder.PartFolder;
 import io.fizeau.bench.coordinator.source.DispatchSettings;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;
@@ -28,7 +32,6 @@ import io.fizeau.results.suite.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -57,6 +60,7 @@ public final class JarPlan implements RowPlan {
     private final Schedule schedule;
     private final String baseline;
     private final boolean hasComparison;
+    private final int cpuCount = CpuTopology.ofThisHost().cpuCount(CpuAffinity.allowed());
     private boolean hasDifferentConfigurations; // written by the constructor
 
     /**
@@ -79,26 +83,15 @@ public final class JarPlan implements RowPlan {
         final Map<RowKey, Map<JarCatalog, JarBenchmark>> benchmarks = select(catalogs);
         final JarRows names = new JarRows(benchmarks.keySet());
         final List<List<PlannedRow>> scenarios = new ArrayList<>();
-        final Set<PlannedRow> slicedRows = new HashSet<>();
-        final Map<PlannedRow, String> unslicedReasons = new HashMap<>();
         benchmarks.forEach((key, byVariant) -> {
             final Optional<String> mismatch = mismatch(catalogs, byVariant);
             if (mismatch.isPresent()) {
                 addMismatch(catalogs, key.benchmark(), names.name(key), mismatch.get());
                 return;
             }
-            final List<PlannedRow> rows =
-                    addRows(key, names.name(key), byVariant, experiment.get(ADAPTIVE), policy.rounds());
-            scenarios.add(rows);
-
-            if (policy.isSliced() && hasComparison) {
-                rows.stream()
-                        .flatMap(row -> fork(row).unslicedReason(arguments.options()).stream())
-                        .findFirst()
-                        .ifPresentOrElse(
-                                reason -> rows.forEach(row -> unslicedReasons.put(row, reason)),
-                                () -> slicedRows.addAll(rows));
-            }
+            final int rounds =
+                    experiment.has(ROUNDS) ? policy.rounds() : Math.max(policy.rounds(), declaredForks(byVariant));
+            scenarios.add(addRows(key, names.name(key), byVariant, experiment.get(ADAPTIVE), rounds));
         });
         validate(experiment, scenarios.size());
         final List<List<PlannedRow>> part = part(scenarios, dispatch);
@@ -107,17 +100,28 @@ public final class JarPlan implements RowPlan {
                         + NumberFormats.pluralize(scenarios.size(), "benchmark") + '.'));
         selection.ifPresent(selected -> narrow(part, selected));
         findDistinguishingParams(part);
-        slicedRows.retainAll(part.stream().flatMap(List::stream).collect(Collectors.toSet()));
-        schedule = new Schedule(
-                part,
-                policy.rounds(),
+        schedule = Schedule.of(
+                part.stream().map(rows -> scenario(rows, policy)).toList(),
                 experiment.get(SEED),
                 forks.keySet().stream()
-                        .collect(Collectors.toMap(row -> row, row -> fork(row).estimatedTime())),
-                slicedRows,
-                slicedRows,
-                unslicedReasons);
+                        .collect(Collectors.toMap(row -> row, row -> fork(row).estimatedTime())));
         addNotes(experiment, catalogs);
+    }
+
+    /** An author declares many forks if they differ, and fewer rounds could miss the slow ones. */
+    private static int declaredForks(final Map<JarCatalog, JarBenchmark> byVariant) {
+        return List.copyOf(byVariant.values()).getLast().entry().getForks().orElse(0);
+    }
+
+    private PlannedScenario scenario(final List<PlannedRow> rows, final RoundPolicy policy) {
+        if (!policy.isSliced() || !hasComparison) {
+            return PlannedScenario.alone(rows, "");
+        }
+        return rows.stream()
+                .flatMap(row -> fork(row).unslicedReason(arguments.options(), cpuCount).stream())
+                .findFirst()
+                .map(reason -> PlannedScenario.alone(rows, reason))
+                .orElseGet(() -> PlannedScenario.sliced(rows, _ -> true));
     }
 
     /** Only a new benchmark cannot hide a regression. A renamed one can. */
@@ -362,18 +366,16 @@ public final class JarPlan implements RowPlan {
     /** Returns a line for each benchmark, with its iterations and the reason if it is not sliced. */
     public List<String> describeBenchmarks() {
         final List<String> lines = new ArrayList<>();
-        for (final List<PlannedRow> scenario : schedule.scenarios()) {
-            final PlannedRow row = scenario.get(0);
+        for (final PlannedScenario scenario : schedule.scenarios()) {
+            final PlannedRow row = scenario.rows().getFirst();
             final JarFork fork = fork(row);
             final String iterations = fork.benchmark().mode() == Mode.SingleShotTime
                     ? NumberFormats.pluralize(fork.warmUp().count(), "warm-up shot") + ", "
                             + fork.measurement().count() + " measured"
                     : (fork.isAdaptive() ? "adaptive warm-up" : "warm-up " + fork.warmUp()) + ", measurement "
                             + fork.measurement();
-            final String slices = schedule.slicedRows().contains(row)
-                    ? "time-sliced"
-                    : Phrases.joinNonEmpty(
-                            ": ", "not sliced", schedule.unslicedReasons().getOrDefault(row, ""));
+            final String slices =
+                    scenario.isSliced() ? "time-sliced" : Phrases.joinNonEmpty(": ", "not sliced", scenario.reason());
             lines.add(row.scenarioLabel() + ": " + iterations + ", " + slices);
         }
         return lines;
@@ -381,6 +383,11 @@ public final class JarPlan implements RowPlan {
 
     JarFork fork(final PlannedRow row) {
         return Objects.requireNonNull(forks.get(row));
+    }
+
+    /** Returns the number of CPUs that the forks may use. */
+    int cpuCount() {
+        return cpuCount;
     }
 
     JarArguments arguments() {

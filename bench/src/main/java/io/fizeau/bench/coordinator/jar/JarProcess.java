@@ -88,7 +88,8 @@ final class JarProcess implements ForkProcess {
                     .map(line -> line.replaceFirst("^(# Warmup )?Iteration +\\d+: (?=<)", ""))
                     .forEach(log::println);
         }
-        final ForkOutcome failure = new ForkOutcome(null, "", Map.of(), List.of(), Map.of(), startedAt, Instant.now());
+        final ForkOutcome failure =
+                new ForkOutcome(null, "", Map.of(), List.of(), Map.of(), List.of(), startedAt, Instant.now());
 
         if (process.isAlive() || process.exitValue() != 0 || !Files.exists(ForkFile.RESULT.in(directory))) {
             final String reason = log.hasForkExited()

@@ -17,6 +17,7 @@ import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
 import io.fizeau.bench.coordinator.runfolder.ForkJvm;
+import io.fizeau.bench.coordinator.runfolder.GitState;
 import io.fizeau.bench.coordinator.runfolder.PartFolder;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
@@ -376,6 +377,7 @@ public final class JarSource implements BenchmarkSource {
                         List.of(),
                         List.of(),
                         Optional.empty(),
+                        GitState.around(entries.getFirst()),
                         catalogs.stream().map(JarSource.this::entry).toList(),
                         plan.checks());
             }

@@ -11,6 +11,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
+import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.bench.suite.Suites;
@@ -20,7 +21,6 @@ import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.SkippedTransport;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,13 +38,28 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
         return experiment.kind() == ExperimentKind.SWEEP;
     }
 
-    /** Returns the rows and their order. A sweep has no planned rounds, because their number depends on its results. */
+    /**
+     * Returns the rows and their order. A sweep has no planned rounds, because their number depends on its results. The suites of a
+     * preset's own table are separate answers, so a sequential run finishes each before the next starts.
+     */
     public Schedule schedule() {
         final Schedule schedule = rows.schedule();
-        return isSweep()
-                ? new Schedule(
-                        schedule.scenarios(), 0, schedule.seed(), schedule.forkTimes(), Set.of(), Set.of(), Map.of())
-                : schedule;
+        if (isSweep()) {
+            return schedule.withRounds(0);
+        }
+        if (policy.timeLimit().isEmpty()) {
+            return schedule;
+        }
+        if (experiment.jar().isPresent() || seeksChangeOrPrecision()) {
+            return schedule.sequential();
+        }
+        final List<String> suites =
+                schedule.scenarios().stream().map(Plan::suite).distinct().toList();
+        return schedule.sequential().inStages(scenario -> suites.indexOf(suite(scenario)));
+    }
+
+    private static String suite(final PlannedScenario scenario) {
+        return Suites.forPlanning(scenario.rows().getFirst().benchmark()).label();
     }
 
     /** Returns the names of the parameters that the user set with {@code -p} or {@code --arrivals}, as the rows spell them. */
@@ -110,18 +125,11 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
                 .orElse(Duration.ZERO);
     }
 
-    /**
-     * Creates the stopping state for one execution; empty if the rounds are fixed. The suites of a preset's own table are separate
-     * answers, so each finishes before the next starts.
-     */
+    /** Creates the stopping state for one execution; empty if the rounds are fixed. */
     public Optional<SequentialStop> newSequentialStop() {
-        final boolean isBySuite = experiment.jar().isEmpty() && !seeksChangeOrPrecision();
         return policy.timeLimit()
                 .map(limit -> new SequentialStop(
-                        new SequentialStoppingRule(experiment.get(PRECISION), checks),
-                        limit,
-                        hasGrowingTimeLimit(),
-                        row -> isBySuite ? Suites.forPlanning(row.benchmark()).label() : ""));
+                        new SequentialStoppingRule(experiment.get(PRECISION), checks), limit, hasGrowingTimeLimit()));
     }
 
     /** Returns whether the run looks for a change or a precision, and is not just a set of tables. */

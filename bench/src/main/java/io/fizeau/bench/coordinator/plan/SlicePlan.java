@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.plan;
 
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
@@ -11,15 +12,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * The rows of a run that are time-sliced. Immutable.
  *
- * @param slicedRows the rows that are interleaved with the other sliced rows of their scenario.
- * @param exclusionReasons the reason for each row that is not sliced only because its transport cannot be suspended.
+ * @param slicedRows the rows of the scenarios that are sliced.
+ * @param exclusionReasons the reason for each row that is not sliced only because a transport of its scenario cannot be suspended.
  * @param description a sentence that states which suites are time-sliced, and why the others are not.
  */
 public record SlicePlan(
@@ -36,7 +36,7 @@ public record SlicePlan(
     }
 
     /**
-     * Creates a plan that slices every scenario in which at least two rows can be sliced.
+     * Creates a plan that slices every scenario of several rows, if all of them can be sliced.
      *
      * @param registries returns the transports of a row's variant.
      */
@@ -56,13 +56,14 @@ public record SlicePlan(
                             request, rows.get(0), forks.apply(rows.get(0)).options())
                     .or(() -> Optional.of("nothing to compare").filter(reason -> rows.size() == 1));
             if (exclusionReason.isEmpty()) {
-                rows.forEach(row -> exclusionReason(row, registries.apply(row))
-                        .ifPresentOrElse(
-                                reason -> exclusionReasons.put(row, reason),
-                                () -> slicedRows.put(
-                                        row, Slicing.of(forks.apply(row).timing()))));
-                if (rows.stream().filter(slicedRows::containsKey).count() < 2) {
-                    rows.forEach(slicedRows::remove);
+                final Optional<String> obstacle = rows.stream()
+                        .flatMap(row -> exclusionReason(row, registries.apply(row)).stream())
+                        .findFirst();
+                if (obstacle.isEmpty()) {
+                    rows.forEach(row ->
+                            slicedRows.put(row, Slicing.of(forks.apply(row).timing())));
+                } else {
+                    rows.forEach(row -> exclusionReasons.put(row, obstacle.get()));
                     exclusionReason = Optional.of("a transport cannot be suspended");
                 }
             }
@@ -89,14 +90,17 @@ public record SlicePlan(
                         .collect(Collectors.joining("; ")));
     }
 
-    /** Returns the sliced rows with a foreign process, whose timers and resources are unknown. */
-    Set<PlannedRow> withForeignProcess(final Function<PlannedRow, Transports> registries) {
-        return slicedRows.keySet().stream()
-                .filter(row -> transport(row, registries)
+    /** Returns the scenario of some rows. Those with a foreign process need a control, because its timers and resources are unknown. */
+    PlannedScenario scenario(final List<PlannedRow> rows, final Function<PlannedRow, Transports> registries) {
+        if (!slicedRows.containsKey(rows.getFirst())) {
+            return PlannedScenario.alone(rows, exclusionReasons.getOrDefault(rows.getFirst(), ""));
+        }
+        return PlannedScenario.sliced(
+                rows,
+                row -> transport(row, registries)
                         .filter(transport -> transport.hasFixedRequest()
                                 || transport.managedProcess().isPresent())
-                        .isPresent())
-                .collect(Collectors.toSet());
+                        .isPresent());
     }
 
     private static Optional<String> exclusionReason(final PlannedRow row, final Transports registry) {
@@ -106,7 +110,8 @@ public record SlicePlan(
         final ConfiguredTransport transport = registry.resolve(TransportRows.transport(row));
         final long livenessNs = transport.guarantees().livenessNs();
         return livenessNs > 0 && livenessNs < Slicing.MAX_SUSPEND_TIME.toNanos()
-                ? Optional.of("its liveness timeout is shorter than " + Slicing.MAX_SUSPEND_TIME.toSeconds() + " s")
+                ? Optional.of("the liveness timeout of " + row.name() + " is shorter than "
+                        + Slicing.MAX_SUSPEND_TIME.toSeconds() + " s")
                 : Optional.empty();
     }
 

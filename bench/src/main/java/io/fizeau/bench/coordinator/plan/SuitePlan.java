@@ -4,6 +4,7 @@ import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.ServerSpecs;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.fork.fixture.ThreadSummary;
 import io.fizeau.bench.suite.Suites;
@@ -101,14 +102,15 @@ public record SuitePlan(
                 .ifPresent(slicing -> pair.forEach(member -> slicings.put(member, slicing)));
         return new SuitePlan(
                 pair,
-                new Schedule(
-                        List.of(pair),
-                        rounds,
+                Schedule.of(
+                        List.of(
+                                slicings.isEmpty()
+                                        ? PlannedScenario.alone(pair, "")
+                                        : PlannedScenario.sliced(
+                                                pair,
+                                                _ -> schedule.controlledRows().contains(row))),
                         schedule.seed(),
-                        Map.of(pair.get(0), schedule.forkTime(row), pair.get(1), schedule.forkTime(row)),
-                        slicings.keySet(),
-                        schedule.controlledRows().contains(row) ? slicings.keySet() : Set.of(),
-                        Map.of()),
+                        Map.of(pair.get(0), schedule.forkTime(row), pair.get(1), schedule.forkTime(row))),
                 "",
                 Map.of(),
                 comparableMetrics,

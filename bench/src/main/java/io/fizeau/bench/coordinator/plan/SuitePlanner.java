@@ -153,14 +153,12 @@ public final class SuitePlanner implements RowCatalog {
         final Function<PlannedRow, ForkPlan> fork = row -> Objects.requireNonNull(forks.get(row));
         final List<List<PlannedRow>> scenarios = TransportRows.scenarios(rows, request.variants());
         final SlicePlan slices = SlicePlan.of(request, scenarios, fork, registry);
-        final Schedule schedule = new Schedule(
-                scenarios,
-                rows.stream().mapToInt(PlannedRow::rounds).max().orElseThrow(),
+        final Schedule schedule = Schedule.of(
+                scenarios.stream()
+                        .map(members -> slices.scenario(members, registry))
+                        .toList(),
                 experiment.get(SEED),
-                new ForkEstimates(request.path(), fork, slices, registry).of(rows),
-                slices.slicedRows().keySet(),
-                slices.withForeignProcess(registry),
-                slices.exclusionReasons());
+                new ForkEstimates(request.path(), fork, slices, registry).of(rows));
 
         final Optional<LinkKind> link = request.usesHosts() ? Optional.empty() : link(experiment, rows, host);
         if (experiment.get(FLAMEGRAPH)) {

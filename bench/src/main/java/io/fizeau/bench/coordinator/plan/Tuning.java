@@ -138,14 +138,14 @@ public record Tuning(Schedule all, Map<String, String> baselines) {
 
     /** Returns the schedule of the best combinations of a finished screening, and of all rows that were not screened. */
     public Schedule confirmation(final Run screened) {
-        return confirmation(
-                ParameterGrid.allOf(RunEvaluation.of(screened)).stream().flatMap(grid -> grid.finalists().stream()));
+        return confirmation(ParameterGrid.allOf(RunEvaluation.interim(screened)).stream()
+                .flatMap(grid -> grid.finalists().stream()));
     }
 
     /** Returns a confirmation of the expected size, for estimates. */
     public Schedule typicalConfirmation() {
         return confirmation(screening().scenarios().stream()
-                .flatMap(rows -> rows.stream()
+                .flatMap(scenario -> scenario.rows().stream()
                         .filter(this::isCandidate)
                         .collect(Collectors.groupingBy(row ->
                                 SpecOptions.parse(TransportRows.transport(row)).shape()))
@@ -158,7 +158,7 @@ public record Tuning(Schedule all, Map<String, String> baselines) {
     private Schedule confirmation(final Stream<RowKey> best) {
         final Set<RowKey> finalists =
                 best.map(key -> asFinalist(key.benchmark(), key.params())).collect(Collectors.toSet());
-        return all.only(isCertainOr(finalists).and(row -> !isScreened(row)));
+        return all.only(isCertainOr(finalists).and(row -> !isScreened(row))).inStages(_ -> 1);
     }
 
     private Predicate<PlannedRow> isCertainOr(final Set<RowKey> finalists) {

@@ -77,7 +77,7 @@ public final class EtaEstimator {
     private void begin() {
         rounds = schedule.rounds();
         for (final PlannedRow row : schedule.rows()) {
-            remainingForks.put(row, schedule.forkCount(row, 0, rounds));
+            remainingForks.put(row, schedule.forkCount(row));
             remainingProfiles.put(row, extra.profiledForks());
         }
         schedule.controlledRows().forEach(row -> remainingControls.put(row, Schedule.CONTROL_FORKS));

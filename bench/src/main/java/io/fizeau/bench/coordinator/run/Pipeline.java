@@ -215,6 +215,7 @@ public final class Pipeline {
                         .map(tuning -> tune(tuning, engine, recorder, progress))
                         .orElseGet(() -> engine.apply(plan.schedule()));
             }
+            outcome = recorder.finish(outcome);
             if (plan.experiment().get(FLAMEGRAPH) && outcome.isComplete()) {
                 outcome = new ProfileRunner(plan.schedule(), testbed.profiler(folder))
                         .run(recorder.measuredRows(), outcome, folder, progress, shutdown);
@@ -236,7 +237,6 @@ public final class Pipeline {
         if (!screening.isComplete() || finalists.isEmpty()) {
             return screening;
         }
-        recorder.resume();
         progress.onNextSchedule(finalists.get());
         final RunOutcome confirmation = engine.apply(finalists.get());
         return new RunOutcome(

@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * A fork in the run manifest: the execution of one row in one round.
  *
- * @param index the zero-based position in execution order.
+ * @param index the zero-based position in execution order. Dropped forks leave gaps.
  * @param round the zero-based round.
  * @param orderInRound the zero-based position within the round.
  * @param file the result file relative to the run folder, or empty.

@@ -17,12 +17,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
 
@@ -40,6 +41,7 @@ public final class RunFolder {
     /** The directory with the files of {@code --pcap}. */
     public static final String CAPTURE_DIRECTORY = "pcap";
 
+    private static final String HISTOGRAM_DIRECTORY = "histograms";
     private static final int MAX_CAPTURE_NAME_LENGTH = 120;
 
     /** The disk space to reserve, which is enough for the files of one fork and the manifest of a long run. */
@@ -55,6 +57,7 @@ public final class RunFolder {
     private final RunReader reader;
     private final Map<Object, String> mergedJsonByRow = new LinkedHashMap<>();
     private int remoteManifestCount;
+    private int nextForkIndex; // written by addForkFiles
 
     private RunFolder(final Path path, final Redaction redaction) {
         this.path = path;
@@ -170,9 +173,9 @@ public final class RunFolder {
         return path.resolve("jmh.log");
     }
 
-    /** Returns the histogram directory, which is created by the first fork that writes a histogram. */
+    /** Returns the histogram directory, which exists once a fork with a histogram is recorded. */
     public Path histogramDirectory() {
-        return path.resolve("histograms");
+        return path.resolve(HISTOGRAM_DIRECTORY);
     }
 
     /** Returns the prefix of a fork's file names: its position in execution order, padded to three digits. */
@@ -205,23 +208,26 @@ public final class RunFolder {
      *
      * @param row identifies the row.
      * @param params the parameters to add to those that JMH knows, such as the variant.
-     * @param forks all forks of the row, in execution order.
+     * @param forks all forks of the row, in execution order; without any, the row is removed.
      */
     public void writeMerged(
             final Object row, final Map<String, String> params, final Collection<BenchmarkResult> forks) {
-        mergedJsonByRow.put(row, JmhJson.format(JmhJson.merge(forks, params)));
+        if (forks.isEmpty()) {
+            mergedJsonByRow.remove(row);
+        } else {
+            mergedJsonByRow.put(row, JmhJson.format(JmhJson.merge(forks, params)));
+        }
         write("jmh.json", JmhJson.joinAsArray(mergedJsonByRow.values()));
     }
 
     /**
-     * Writes the packets of a fork, and returns the file's path relative to the run folder.
+     * Writes the packets of the fork that is recorded next, and returns the file's path relative to the run folder.
      *
-     * @param index the fork's position in execution order.
      * @param rowName text for the file name.
      */
-    public String writeCapture(final int index, final String rowName, final byte[] pcapng) {
+    public String writeCapture(final String rowName, final byte[] pcapng) {
         final String name = rowName.replaceAll("[^A-Za-z0-9.]+", "-");
-        final String file = CAPTURE_DIRECTORY + '/' + forkPrefix(index) + '-'
+        final String file = CAPTURE_DIRECTORY + '/' + forkPrefix(nextForkIndex) + '-'
                 + name.substring(0, Math.min(name.length(), MAX_CAPTURE_NAME_LENGTH)) + ".pcapng";
         try {
             Files.createDirectories(path.resolve(CAPTURE_DIRECTORY));
@@ -276,67 +282,45 @@ public final class RunFolder {
     }
 
     /**
-     * Redacts the comments in the histogram logs that a fork wrote. Deletes a file if its redacted version cannot be
-     * written.
-     *
-     * @param index the fork's position in execution order.
+     * Moves the files of a fork into the folder, with its position in place of the number that their names start with. Redacts the
+     * comments of its histogram logs.
      */
-    public void redactHistograms(final int index) {
-        try {
-            for (final Path file : histogramFiles(index)) {
-                final List<String> original = Files.readAllLines(file, StandardCharsets.UTF_8);
-                final List<String> lines = original.stream()
-                        .map(line -> line.startsWith("#") ? redaction.redactText(line) : line)
-                        .toList();
-                if (lines.equals(original)) {
-                    continue;
-                }
-                try {
-                    writeAtomically(path.relativize(file).toString(), String.join("\n", lines) + '\n');
-                } catch (final UncheckedIOException e) {
+    public void addForkFiles(final int index, final List<Path> files) {
+        nextForkIndex = index + 1;
+        for (final Path file : files) {
+            final String name = HISTOGRAM_DIRECTORY
+                    + '/'
+                    + String.valueOf(file.getFileName()).replaceFirst("^\\d+", forkPrefix(index));
+            // A repetition after a write error finds the first files gone.
+            if (Files.exists(file)) {
+                try (Stream<String> lines = Files.lines(file)) {
+                    writeInDirectory(
+                            name,
+                            lines.map(line -> (line.startsWith("#") ? redaction.redactText(line) : line) + '\n')
+                                    .collect(Collectors.joining()));
                     Files.delete(file);
-                    throw e;
+                } catch (final IOException e) {
+                    throw writeFailure(path.resolve(name), e);
+                }
+            }
+        }
+    }
+
+    /** Deletes the files of a fork that the manifest no longer lists. */
+    public void deleteFork(final int index) {
+        try {
+            Files.deleteIfExists(path.resolve(forkFile(index)));
+            if (Files.isDirectory(histogramDirectory())) {
+                try (DirectoryStream<Path> files =
+                        Files.newDirectoryStream(histogramDirectory(), forkPrefix(index) + "-*")) {
+                    for (final Path file : files) {
+                        Files.delete(file);
+                    }
                 }
             }
         } catch (final IOException e) {
             throw writeFailure(histogramDirectory(), e);
         }
-    }
-
-    /** Deletes the files that a discarded fork wrote, so that the next fork can use its position. */
-    public void discardFork(final int index) {
-        try {
-            for (final Path file : histogramFiles(index)) {
-                Files.delete(file);
-            }
-        } catch (final IOException e) {
-            throw writeFailure(histogramDirectory(), e);
-        }
-    }
-
-    /** Moves the files that a fork wrote to the position of a discarded fork. */
-    public void renumberFork(final int index, final int newIndex) {
-        try {
-            for (final Path file : histogramFiles(index)) {
-                final String suffix = file.getFileName()
-                        .toString()
-                        .substring(forkPrefix(index).length());
-                Files.move(file, file.resolveSibling(forkPrefix(newIndex) + suffix));
-            }
-        } catch (final IOException e) {
-            throw writeFailure(histogramDirectory(), e);
-        }
-    }
-
-    private List<Path> histogramFiles(final int index) throws IOException {
-        final List<Path> files = new ArrayList<>();
-        if (Files.isDirectory(histogramDirectory())) {
-            try (DirectoryStream<Path> stream =
-                    Files.newDirectoryStream(histogramDirectory(), forkPrefix(index) + "[!0-9]*")) {
-                stream.forEach(files::add);
-            }
-        }
-        return files;
     }
 
     /** Writes a file without redaction, and creates its directory if necessary. */

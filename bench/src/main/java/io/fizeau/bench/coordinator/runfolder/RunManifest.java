@@ -3,7 +3,9 @@ package io.fizeau.bench.coordinator.runfolder;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fizeau.results.run.ManifestHost;
 import io.fizeau.results.run.ManifestPath;
+import io.fizeau.results.run.ManifestScenario;
 import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.ProjectCommit;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.SkippedTransport;
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the skipped transports, with reasons.
  * @param hosts the hosts of {@code --hosts}, the client's first; absent for a single-host run.
  * @param networkPath the real path to the server; null if it is unknown, emulated or loopback.
+ * @param project the commit of the measured jar or plug-in; null if there is none, or it is not in a git working tree.
+ * @param scenarios the scenarios of the stages that have begun or are certain; absent for a sweep.
  * @param forks all forks in execution order.
  * @param stopping how a sequential run chose its number of rounds; null if that was fixed.
  * @param sweep the settings and results of a sweep; null for other runs.
@@ -68,6 +72,8 @@ public record RunManifest(
         List<SkippedTransport> skipped,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ManifestHost> hosts,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ManifestPath networkPath,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ProjectCommit project,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ManifestScenario> scenarios,
         List<ManifestForkEntry> forks,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StoppingStatus stopping,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SweepEntry sweep,

@@ -2,6 +2,7 @@ package io.fizeau.bench.coordinator.runfolder;
 
 import io.fizeau.results.run.ManifestPath;
 import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.ProjectCommit;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.Variant;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param transports the measured transports, with their TCK results.
  * @param hostManifests the manifests of the hosts of {@code --hosts}, the client's first; empty for a single-host run.
  * @param networkPath the real path to the server, if it is known.
+ * @param project the commit of the measured jar or plug-in, if it is in a git working tree.
  * @param variants the compared variants, without their JVM metadata; empty if there are none.
  * @param checks the options that decide the verdicts and the exit status.
  */
@@ -39,6 +41,7 @@ public record RunMetadata(
         List<ManifestTransport> transports,
         List<String> hostManifests,
         Optional<ManifestPath> networkPath,
+        Optional<ProjectCommit> project,
         List<Variant> variants,
         RunChecks checks) {
     /** Returns whether a transport of any variant has failed the conformance tests. */

@@ -3,16 +3,21 @@ package io.fizeau.bench.coordinator.runfolder;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
+import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.RunWriter;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.ManifestScenario;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RoundCounts;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.run.Slices;
@@ -23,6 +28,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +54,12 @@ public final class RunRecorder implements RunWriter {
     private final List<String> selectedParams;
     private final RunMetadata metadata;
     private final List<SuiteDescriptor> descriptors;
-    private final Map<PlannedRow, List<BenchmarkResult>> results = new LinkedHashMap<>();
+
+    /** The results of each row, by the index of their fork. */
+    private final Map<PlannedRow, Map<Integer, BenchmarkResult>> results = new LinkedHashMap<>();
+
+    private final List<PlannedScenario> scenarios = new ArrayList<>();
+    private final Map<PlannedRow, Integer> stageByRow = new HashMap<>();
     private final List<ManifestForkEntry> forks = new ArrayList<>();
     private final List<SkippedTransport> skipped = new ArrayList<>();
     /** The metadata of each distinct JVM of the forks, by variant and {@link ForkJvm#identity}. */
@@ -57,8 +68,10 @@ public final class RunRecorder implements RunWriter {
     /** The metadata of one server of each variant, because only the first is queried. A server's own manifest replaces the query. */
     private final Map<String, Map<String, String>> serverJvmByVariant = new HashMap<>();
 
+    private int forkCount; // includes the dropped forks
+    private int stage; // of the last fork
     private int plannedRounds;
-    private int finishedRounds; // of the current suite, if each has its own
+    private int finishedRounds; // of that stage
     private int maxFinishedRounds;
     private @Nullable StoppingStatus stoppingStatus;
     private String writeError = ""; // Set by tryWrite.
@@ -128,23 +141,46 @@ public final class RunRecorder implements RunWriter {
 
     @Override
     public int forkCount() {
-        return forks.size();
+        return forkCount;
     }
 
     @Override
-    public void discardFork(final int index) {
-        tryWrite(() -> folder.discardFork(index));
+    public void onScenarios(final List<PlannedScenario> next) {
+        scenarios.addAll(next);
+        next.forEach(scenario -> scenario.rows().forEach(row -> stageByRow.put(row, scenario.stage())));
+        tryWrite(this::writeInterimManifest);
     }
 
     @Override
-    public void renumberFork(final int index, final int newIndex) {
-        tryWrite(() -> folder.renumberFork(index, newIndex));
+    public void onMethodChange(final PlannedScenario changed) {
+        scenarios.replaceAll(scenario -> scenario.rows().equals(changed.rows()) ? changed : scenario);
+        final Set<Integer> dropped = changed.rows().stream()
+                .flatMap(row -> results.getOrDefault(row, Map.of()).keySet().stream())
+                .collect(Collectors.toCollection(HashSet::new));
+        forks.stream()
+                .filter(fork -> fork.findings().stream().anyMatch(ForkFinding::violates))
+                .forEach(fork -> dropped.remove(fork.index()));
+        forks.removeIf(fork -> dropped.contains(fork.index()));
+        // The manifest must never list a fork without its files.
+        if (tryWrite(this::writeInterimManifest)) {
+            dropped.forEach(index -> tryWrite(() -> folder.deleteFork(index)));
+        }
+        for (final PlannedRow row : changed.rows()) {
+            final Map<Integer, BenchmarkResult> rowForks = results.get(row);
+            if (rowForks != null && rowForks.keySet().removeAll(dropped)) {
+                tryWrite(() -> folder.writeMerged(row, mergedParams(row), rowForks.values()));
+            }
+        }
+        results.values().removeIf(Map::isEmpty);
     }
 
     @Override
     public void add(final PlannedRow row, final int round, final int orderInRound, final ForkOutcome outcome) {
-        final int index = forks.size();
-        finishedRounds = Math.min(finishedRounds, round); // the next suite resets the round count
+        final int index = forkCount++;
+        if (stageByRow.getOrDefault(row, stage) != stage) {
+            stage = stageByRow.getOrDefault(row, stage);
+            finishedRounds = 0;
+        }
         final RunResult result = outcome.result();
         final Map<Note, String> notes = new LinkedHashMap<>(outcome.notes());
         if (result != null) {
@@ -155,6 +191,7 @@ public final class RunRecorder implements RunWriter {
             ForkJvm.note(jvm).ifPresent(note -> notes.putIfAbsent(Notes.JVM.client(), note));
         }
         final boolean isStored = result != null && tryWrite(() -> folder.writeFork(index, result));
+        tryWrite(() -> folder.addForkFiles(index, outcome.files()));
         if (!outcome.serverMetadata().isEmpty()) {
             serverJvmByVariant.putIfAbsent(row.variant(), outcome.serverMetadata());
         }
@@ -172,15 +209,13 @@ public final class RunRecorder implements RunWriter {
                 notes,
                 outcome.findings()));
         tryWrite(this::writeInterimManifest);
-        tryWrite(() -> folder.redactHistograms(index));
         if (result != null && isStored && writeError.isEmpty()) {
-            final List<BenchmarkResult> rowForks = results.computeIfAbsent(row, any -> new ArrayList<>());
-            for (final BenchmarkResult fork : result.getBenchmarkResults()) {
-                final boolean isSliced = fork.getIterationResults().stream()
-                        .anyMatch(iteration -> iteration.getSecondaryResults().containsKey(Slices.DURATION));
-                rowForks.add(isSliced ? JmhJson.mergeIterations(fork) : fork);
-            }
-            tryWrite(() -> folder.writeMerged(row, mergedParams(row), rowForks));
+            final Map<Integer, BenchmarkResult> rowForks = results.computeIfAbsent(row, _ -> new LinkedHashMap<>());
+            final BenchmarkResult fork = result.getBenchmarkResults().iterator().next();
+            final boolean isSliced = fork.getIterationResults().stream()
+                    .anyMatch(iteration -> iteration.getSecondaryResults().containsKey(Slices.DURATION));
+            rowForks.put(index, isSliced ? JmhJson.mergeIterations(fork) : fork);
+            tryWrite(() -> folder.writeMerged(row, mergedParams(row), rowForks.values()));
         }
     }
 
@@ -237,16 +272,14 @@ public final class RunRecorder implements RunWriter {
         tryWrite(this::writeInterimManifest);
     }
 
-    @Override
-    public void finish(final boolean isComplete, final String reason) {
+    /** Writes the final manifest, and returns the outcome with any error of that write. Only this marks a run as complete. */
+    public RunOutcome finish(final RunOutcome outcome) {
+        final String position = sweep == null ? "in round " + (finishedRounds + 1) : "after " + forkCount + " forks";
+        final String reason =
+                writeError.isEmpty() ? "interrupted " + position : "stopped " + position + ": " + writeError;
         folder.releaseSpace();
-        tryWrite(() -> writeManifest(isComplete, reason));
-    }
-
-    /** Marks a finished run as running again, because a further schedule follows. */
-    public void resume() {
-        tryWrite(this::writeInterimManifest);
-        tryWrite(folder::reserveSpace);
+        tryWrite(() -> writeManifest(outcome.isComplete(), outcome.isComplete() ? "" : reason));
+        return new RunOutcome(outcome.isComplete() && writeError.isEmpty(), writeError, outcome.failedForks());
     }
 
     /** Returns what all forks of a variant share, so that their order has no effect. */
@@ -269,6 +302,17 @@ public final class RunRecorder implements RunWriter {
                     .removeIf(name -> name.equals("collector") ? !isCollectorShared : ForkJvm.dependsOnOptions(name));
         }
         return server;
+    }
+
+    private static ManifestScenario entry(final PlannedScenario scenario) {
+        return new ManifestScenario(
+                scenario.stage(),
+                scenario.rounds(),
+                scenario.method(),
+                scenario.reason(),
+                scenario.rows().stream()
+                        .map(row -> new RowKey(row.benchmark(), row.params()))
+                        .toList());
     }
 
     private void writeInterimManifest() {
@@ -298,6 +342,8 @@ public final class RunRecorder implements RunWriter {
                 List.copyOf(skipped),
                 RemoteManifest.entries(metadata.hostManifests()),
                 metadata.networkPath().orElse(null),
+                metadata.project().orElse(null),
+                scenarios.stream().map(RunRecorder::entry).toList(),
                 List.copyOf(forks),
                 stoppingStatus,
                 sweep,

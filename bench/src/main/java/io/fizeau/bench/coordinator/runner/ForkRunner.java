@@ -29,9 +29,11 @@ import io.fizeau.bench.fork.fixture.Priming;
 import io.fizeau.bench.fork.fixture.RequestTrial;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.bench.jmh.FlameGraphProfiler;
+import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.bench.jmh.LatencyProfiler;
 import io.fizeau.bench.jmh.PauseProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
+import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.bench.protocol.ForkReport;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
@@ -41,7 +43,9 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
+import io.fizeau.results.run.PlannedTimes;
 import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.results.suite.Metrics;
 import io.fizeau.transports.link.NamedJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,12 +62,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.profile.GCProfiler;
+import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
@@ -99,6 +104,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     public static final List<String> SHORT_SHUTDOWN =
             List.of(JmhJson.SHUTDOWN_OPTION + "=1", JmhJson.SHUTDOWN_OPTION + ".step=1");
 
+    /** Slower responses would mostly complete after their short slice, where their time is not measured. */
+    private static final double MAX_SLICED_TAIL_NS = 30e6;
+
     private final Function<PlannedRow, ForkPlan> forks;
     private final RunFolder folder;
     private final RunLink link;
@@ -108,12 +116,13 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     private final Map<PlannedRow, Path> classLogDirectories = new HashMap<>();
     private final Map<PlannedRow, Map<Note, String>> libraryNotes = new HashMap<>();
     private List<String> cdsFlags = List.of(); // Set by use.
+    private int slicedCount; // names the socket and the notes of each sliced fork
 
     /**
      * Creates a runner.
      *
      * @param forks returns how a row's forks run.
-     * @param folder receives logs and histograms.
+     * @param folder receives logs and packet captures.
      * @param link the link that the forks use; the caller keeps ownership.
      * @param clients measure the rows with a fixed request; all variants share them, and the caller keeps ownership.
      */
@@ -136,35 +145,28 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     @Override
-    public ForkOutcome run(final PlannedRow row, final int index, final int round) {
-        return Objects.requireNonNull(
-                runShared(List.of(row), any -> index, round).get(row));
+    public ForkOutcome run(final PlannedRow row, final int round) {
+        return Objects.requireNonNull(runShared(List.of(row), round).get(row));
     }
 
     /** Repeats the fork if the run was suspended meanwhile. The round determines the seeds and the window offset. */
     @Override
-    public Map<PlannedRow, ForkOutcome> runShared(
-            final List<PlannedRow> rows, final ToIntFunction<PlannedRow> indexOf, final int round) {
+    public Map<PlannedRow, ForkOutcome> runShared(final List<PlannedRow> rows, final int round) {
         final PlannedRow row = rows.get(0);
         final SharedFork fork = new SharedFork(ForkSharing.forks(rows, forks).get(0));
-        final List<Integer> indexes =
-                fork.rows().stream().map(indexOf::applyAsInt).toList();
-        final Options options =
-                fork.options(options(row, indexes, round, Optional.empty()).build());
-        final ForkOutcome outcome = JobControl.repeatIfSuspended(
-                () -> run(row, round, options, forkTimeout(row).multipliedBy(indexes.size())),
-                () -> indexes.forEach(folder::discardFork));
+        final int partCount = fork.rows().size();
+        final ForkOutcome outcome = JobControl.repeatIfSuspended(() -> {
+            final Path directory = notes.newDirectory();
+            final Options options = fork.options(
+                    options(row, directory, partCount, round, Optional.empty()).build());
+            return run(row, round, options, forkTimeout(row).multipliedBy(partCount))
+                    .withFiles(ForkFiles.resultFiles(directory));
+        });
         final Optional<byte[]> capture = round == 0 ? link.capture(row) : Optional.empty();
         final Map<Note, String> captureNote = capture.map(
-                        bytes -> Map.of(Notes.PACKET_CAPTURE, folder.writeCapture(indexes.get(0), fork.name(), bytes)))
+                        bytes -> Map.of(Notes.PACKET_CAPTURE, folder.writeCapture(fork.name(), bytes)))
                 .orElse(Map.of());
-        final Map<PlannedRow, ForkOutcome> outcomes =
-                fork.split(outcome.withNotes(captureNote), notes.takePartFindings());
-        fork.rows().stream()
-                .filter(each -> !outcomes.containsKey(each))
-                .mapToInt(indexOf)
-                .forEach(folder::discardFork);
-        return outcomes;
+        return fork.split(outcome.withNotes(captureNote), notes.takePartFindings());
     }
 
     /**
@@ -176,10 +178,10 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
      */
     ProfiledFork profile(final PlannedRow row, final int round) {
         final Options options = baseOptions(row, ProcessProfiler.JVM_OPTIONS)
-                .jvmArgsAppend(appendedJvmArgs(row, 0, round, Optional.empty()))
+                .jvmArgsAppend(appendedJvmArgs(row, round, Optional.empty()))
                 .addProfiler(FlameGraphProfiler.class)
                 .build();
-        final ForkOutcome outcome = JobControl.repeatIfSuspended(() -> run(row, round, options), () -> {});
+        final ForkOutcome outcome = JobControl.repeatIfSuspended(() -> run(row, round, options));
         final Optional<ProfiledFork> profile = notes.readAndDeleteProfile();
         if (!outcome.isOk() || profile.isEmpty()) {
             throw new TransportException(
@@ -229,21 +231,29 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     @Override
-    public GroupMember launchSliced(final PlannedRow row, final int index, final Runnable idleTask) throws IOException {
-        final boolean isBlock = clients.usesBlocks(row);
+    public GroupMember launchSliced(final PlannedRow row, final boolean isBlock, final Runnable idleTask)
+            throws IOException {
+        final int index = ++slicedCount;
+        final Path directory = notes.newDirectory();
         final Slicing slicing = isBlock ? Slicing.inBlocks(timing(row)) : Slicing.of(timing(row));
         final SliceSettings settings = new SliceSettings(
                 slicing.warmUpSlices(),
                 slicing.slicesPerInterval(),
                 isBlock,
                 notes.directory().resolve(index + ".sock"));
-        final ChainedOptionsBuilder options = options(row, List.of(index), 0, Optional.of(settings))
+        final ChainedOptionsBuilder options = options(row, directory, 1, 0, Optional.of(settings))
                 .warmupIterations(slicing.warmUpSlices())
                 .warmupTime(ForkTiming.timeValue(slicing.warmUpTime()))
                 .measurementIterations(slicing.slices())
                 .measurementTime(ForkTiming.timeValue(slicing.sliceTime()))
                 .timeout(TimeValue.seconds(SLICED_ITERATION_TIMEOUT.toSeconds()));
-        final RunningFork.ForkOutcomeFactory outcomes = outcomeFactory(row, notes.file(index));
+        final PlannedTimes times =
+                timing(row).stored().withWarmUp(slicing.warmUpTime().multipliedBy(slicing.warmUpSlices()));
+        final RunningFork.ForkOutcomeFactory outcomes =
+                (result, failure, startedAt) -> outcomeFactory(row, notes.file(index))
+                        .create(result, failure, startedAt)
+                        .withNotes(times.note())
+                        .withFiles(ForkFiles.resultFiles(directory));
         final Duration timeout = forkTimeout(row);
         return new SlicedFork(
                 settings.socket(),
@@ -283,8 +293,18 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     @Override
-    public boolean lengthenSlices(final PlannedRow row) {
-        return WorkloadLabel.isRequest(row.params()) && clients.useBlocks(row);
+    public boolean hasBlocks(final PlannedRow row) {
+        return WorkloadLabel.isRequest(row.params());
+    }
+
+    /** A server has a CPU time only if it consists of the client's descendants, which can be stopped. */
+    @Override
+    public boolean needsBlocks(final PlannedRow row, final ForkOutcome lone) {
+        final Map<String, ?> metrics = Objects.requireNonNull(lone.result()).getSecondaryResults();
+        final boolean toleratesShortSlices = metrics.containsKey(Metrics.PROCESS_CPU.id())
+                && metrics.get(IterationMetrics.SERVICE + ":p99.9") instanceof Result<?> tail
+                && tail.getScore() <= MAX_SLICED_TAIL_NS;
+        return hasBlocks(row) && !toleratesShortSlices;
     }
 
     @Override
@@ -305,6 +325,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                     report.notes(),
                     report.findings(),
                     notes.serverMetadata(),
+                    List.of(),
                     startedAt,
                     Instant.now());
         };
@@ -358,14 +379,16 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         return arguments.toArray(String[]::new);
     }
 
+    /** The fork writes the files of each of its parts into the directory, with the part's number as their prefix. */
     private ChainedOptionsBuilder options(
             final PlannedRow row,
-            final List<Integer> indexes,
+            final Path directory,
+            final int partCount,
             final int round,
             final Optional<SliceSettings> sliceSettings) {
 
         final ChainedOptionsBuilder options =
-                baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, indexes.get(0), round, sliceSettings));
+                baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, round, sliceSettings));
         // This profiler is added first, so that its allocations at iteration boundaries are not attributed to the
         // benchmark.
         options.addProfiler(PauseProfiler.class);
@@ -378,8 +401,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
             options.addProfiler(GCProfiler.class);
         }
         options.addProfiler(ServerProfiler.class);
-        final String prefixes = indexes.stream().map(RunFolder::forkPrefix).collect(Collectors.joining(","));
-        options.addProfiler(LatencyProfiler.class, "prefix=" + prefixes + ";hlog=" + folder.histogramDirectory());
+        final String prefixes =
+                IntStream.range(0, partCount).mapToObj(Integer::toString).collect(Collectors.joining(","));
+        options.addProfiler(LatencyProfiler.class, "prefix=" + prefixes + ";hlog=" + directory);
         return options;
     }
 
@@ -436,11 +460,11 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     private String[] appendedJvmArgs(
-            final PlannedRow row, final int index, final int round, final Optional<SliceSettings> sliceSettings) {
+            final PlannedRow row, final int round, final Optional<SliceSettings> sliceSettings) {
         final List<String> arguments = new ArrayList<>();
         // This property must come first, because JvmCommand treats it as the end of the options that servers inherit.
         arguments.add("-D" + BenchProperties.NOTES_PROPERTY + '='
-                + (sliceSettings.isPresent() ? notes.file(index) : notes.file()));
+                + (sliceSettings.isPresent() ? notes.file(slicedCount) : notes.file()));
         sliceSettings.ifPresent(settings -> arguments.addAll(List.of(settings.jvmArgument(), NO_LINK_RESETS)));
         if (!timing(row).warmUpLimit().isZero()) {
             arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '='

@@ -6,6 +6,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Notes;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,7 +56,9 @@ record SharedFork(List<PlannedRow> rows) {
         final RunResult result = fork.result();
         if (result == null || rows.size() == 1) {
             final int part = Math.max(0, partFindings.size() - 1);
-            return Map.of(rows.get(part), fork.withFindings(findings(fork, partFindings, part)));
+            return Map.of(
+                    rows.get(part),
+                    fork.withFindings(findings(fork, partFindings, part)).withFiles(files(fork, part)));
         }
         final Duration partTime =
                 Duration.between(fork.startedAt(), fork.endedAt()).dividedBy(rows.size());
@@ -67,11 +70,18 @@ record SharedFork(List<PlannedRow> rows) {
                     fork.notes(),
                     findings(fork, partFindings, part),
                     fork.serverMetadata(),
+                    files(fork, part),
                     fork.startedAt().plus(partTime.multipliedBy(part)),
                     fork.startedAt().plus(partTime.multipliedBy(part + 1L)));
             outcomes.put(rows.get(part), outcome.withNotes(Map.of(Notes.SHARED_FORK, values())));
         }
         return outcomes;
+    }
+
+    private static List<Path> files(final ForkOutcome fork, final int part) {
+        return fork.files().stream()
+                .filter(file -> String.valueOf(file.getFileName()).startsWith(part + "-"))
+                .toList();
     }
 
     private static List<ForkFinding> findings(

@@ -21,6 +21,7 @@ import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
 import io.fizeau.bench.coordinator.plan.Tuning;
 import io.fizeau.bench.coordinator.runfolder.BuildInfo;
+import io.fizeau.bench.coordinator.runfolder.GitState;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
@@ -49,6 +50,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.agrona.CloseHelper;
 
 /** The link, the workload files and the fork runners of a plan of suites. Used by one thread. */
 final class SuiteTestbed implements Testbed {
@@ -163,6 +165,7 @@ final class SuiteTestbed implements Testbed {
                                 PathSyntax.format(path),
                                 PathSyntax.describe(path),
                                 context.dispatch().isPathProbed())),
+                variants.candidatePlugin().flatMap(GitState::around),
                 entries,
                 plan.checks());
     }
@@ -220,11 +223,10 @@ final class SuiteTestbed implements Testbed {
     }
 
     @Override
-    public ForkOutcome runStep(
-            final RunFolder folder, final PlannedRow row, final ForkPlan fork, final int index, final int round) {
-        try (ForkRunner runner = newRunner(row.variant(), any -> fork, folder)) {
-            return runner.run(row, index, round);
-        }
+    public ForkOutcome runStep(final RunFolder folder, final PlannedRow row, final ForkPlan fork, final int round) {
+        final ForkRunner runner = newRunner(row.variant(), any -> fork, folder);
+        CloseHelper.close(runners.put(row.variant(), runner));
+        return runner.run(row, round);
     }
 
     private ForkRunner newRunner(

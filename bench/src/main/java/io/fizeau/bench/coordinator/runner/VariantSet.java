@@ -233,6 +233,14 @@ final class VariantSet {
         return names;
     }
 
+    /** Returns the code of the last variant's first plug-in, except the bundled ones. With {@code --against}, that is the candidate. */
+    Optional<Path> candidatePlugin() {
+        return plugins(all().getLast()).stream()
+                .filter(plugin -> !bundledPaths.contains(plugin.path()))
+                .map(plugin -> plugin.classPath().getFirst())
+                .findFirst();
+    }
+
     private List<Plugin> plugins(final PlannedVariant variant) {
         return variant.plugins().stream().map(this::plugin).toList();
     }

@@ -8,11 +8,9 @@ import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProcessTree;
 import io.fizeau.bench.fork.fixture.TrialTransport;
-import io.fizeau.bench.jmh.IterationMetrics;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.run.ForkFinding;
-import io.fizeau.results.suite.Metrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
-import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
@@ -42,15 +39,10 @@ public final class WarmClients implements AutoCloseable {
     private static final Duration WARM_UP_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    /** Slower responses would mostly complete after their short slice, where their time is not measured. */
-    private static final double MAX_SLICED_TAIL_NS = 30e6;
-
     private final ForkNotes scratch = new ForkNotes();
     private final Map<List<Object>, Deque<ClientJvm>> idleClientsByJvm = new HashMap<>();
     private final Map<String, ForkOutcome> lastFailureBySpec = new HashMap<>();
     private final Set<PlannedRow> warmRows = new HashSet<>(); // a running server stays warm between its trials
-    private final Set<PlannedRow> probedRows = new HashSet<>();
-    private final Set<String> scenariosInBlocks = new HashSet<>();
     private final Optional<Path> secretsFile;
     private int clientCount;
 
@@ -77,38 +69,15 @@ public final class WarmClients implements AutoCloseable {
         }
     }
 
-    /** Measures a row alone. The first time also shows whether its scenario needs blocks. A failed trial does not throw. */
+    /** Measures a row alone. A failed trial does not throw. */
     ForkOutcome run(final Request request) {
         final ForkProcess trial = start(request, () -> {});
         try (trial) {
             trial.awaitExit(request.timeout());
         }
         final ForkOutcome outcome = trial.outcome();
-        if (outcome.result() == null) {
-            return outcome;
-        }
-        final RunResult result = MemoizedResults.memoize(outcome.result());
-        if (probedRows.add(request.row()) && !toleratesShortSlices(result)) {
-            useBlocks(request.row());
-        }
-        return outcome.withResult(result, "");
-    }
-
-    /** A server has a CPU time only if it consists of the client's descendants, which can be stopped. */
-    private static boolean toleratesShortSlices(final RunResult result) {
-        final Result<?> tail = result.getSecondaryResults().get(IterationMetrics.SERVICE + ":p99.9");
-        return result.getSecondaryResults().containsKey(Metrics.PROCESS_CPU.id())
-                && tail != null
-                && tail.getScore() <= MAX_SLICED_TAIL_NS;
-    }
-
-    /** Makes a row's scenario alternate in blocks, and returns whether it had short slices. */
-    boolean useBlocks(final PlannedRow row) {
-        return scenariosInBlocks.add(row.scenarioLabel());
-    }
-
-    boolean usesBlocks(final PlannedRow row) {
-        return scenariosInBlocks.contains(row.scenarioLabel());
+        final RunResult result = outcome.result();
+        return result == null ? outcome : outcome.withResult(MemoizedResults.memoize(result), "");
     }
 
     /**

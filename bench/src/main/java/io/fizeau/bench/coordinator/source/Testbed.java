@@ -22,13 +22,12 @@ public interface Testbed extends AutoCloseable {
     ForkProfiler profiler(RunFolder folder);
 
     /**
-     * Runs one step of a sweep, as {@link ForkLauncher#run} runs a planned fork. Only a source of open loops implements this.
+     * Runs one step of a sweep, as {@link ForkLauncher#run} runs a planned fork. Its files last until the next step. Only a source of open loops implements this.
      *
      * @param row a planned row with another rate.
      * @param fork the options of the planned row, with the step's measurement time.
      */
-    default ForkOutcome runStep(
-            final RunFolder folder, final PlannedRow row, final ForkPlan fork, final int index, final int round) {
+    default ForkOutcome runStep(final RunFolder folder, final PlannedRow row, final ForkPlan fork, final int round) {
         throw new UnsupportedOperationException("this source has no rate to sweep");
     }
 

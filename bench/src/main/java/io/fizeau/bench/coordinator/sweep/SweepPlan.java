@@ -22,8 +22,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /**
  * The configuration of a rate sweep. A sweep searches for the maximum sustainable rate of each row by running steps. A
@@ -80,13 +78,7 @@ public record SweepPlan(
 
     /** Returns the unfinished rows in the order of their steps in a zero-based round. */
     List<PlannedRow> executionOrder(final List<PlannedRow> unfinished, final int round) {
-        final Schedule all = rows.schedule();
-        final List<List<PlannedRow>> scenarios = all.scenarios().stream()
-                .map(scenario -> scenario.stream().filter(unfinished::contains).toList())
-                .filter(scenario -> !scenario.isEmpty())
-                .toList();
-        final Schedule remaining =
-                new Schedule(scenarios, 1, all.seed(), all.forkTimes(), Set.of(), Set.of(), Map.of());
+        final Schedule remaining = rows.schedule().only(unfinished::contains).withRounds(1);
         return remaining.executionOrder(round).stream().flatMap(List::stream).toList();
     }
 

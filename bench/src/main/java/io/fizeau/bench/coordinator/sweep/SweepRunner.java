@@ -73,12 +73,6 @@ public final class SweepRunner {
             }
             round++;
         }
-        final boolean isComplete = !isStopped(recorder);
-        recorder.finish(
-                isComplete,
-                isComplete
-                        ? ""
-                        : RunOutcome.stopReason("after " + recorder.forkCount() + " forks", recorder.writeError()));
         final long failedRowCount = rowSweeps.values().stream()
                 .filter(rowSweep -> rowSweep.result().sustainedPerSecond() == 0)
                 .count();
@@ -110,7 +104,7 @@ public final class SweepRunner {
         progress.onDetail(title);
 
         final int index = recorder.forkCount();
-        final ForkOutcome outcome = testbed.runStep(folder, row, rowSweep.forkAt(rate), index, round);
+        final ForkOutcome outcome = testbed.runStep(folder, row, rowSweep.forkAt(rate), round);
         final boolean isInterrupted = shutdown.isRequested() && !outcome.isOk();
         recorder.add(row, round, position, isInterrupted ? outcome.asInterrupted() : outcome);
         if (isInterrupted || !recorder.writeError().isEmpty()) {

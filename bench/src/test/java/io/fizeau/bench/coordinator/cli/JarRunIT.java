@@ -58,6 +58,7 @@ class JarRunIT {
             @State(Scope.Thread) @AuxCounters public static class Counters { public long hits; }
             @Benchmark @Group("pair") public void read(Counters counters) { counters.hits += 3; spin(1); }
             @Benchmark @Group("pair") public void write() { spin(WORK); }
+            @Benchmark @Threads(Threads.MAX) public void everyCpu() {}
             @Benchmark @Measurement(batchSize = WORK) public void batch() {}
             @Benchmark @Warmup(iterations = 1) @Measurement(time = 2) public void fixture(Fresh state) {}
             @Benchmark @BenchmarkMode(Mode.SingleShotTime) public void once() {}
@@ -155,6 +156,7 @@ class JarRunIT {
                         "Demo.planted: ",
                         "Demo.fixture: warm-up 1 x 10000 ms, measurement 5 x 2000 ms",
                         "not sliced: a single shot")
+                .containsPattern("Demo.everyCpu.*not sliced: with a thread on every CPU")
                 .containsPattern("Demo.fixture: .*not sliced: .*Level.Iteration")
                 .doesNotContain("A/A");
     }
@@ -219,7 +221,7 @@ class JarRunIT {
     @Test
     void shouldKeepTheOtherResultsIfBenchmarksFail() throws Exception {
         String output = run(
-                "run JARS/new.jar --against JARS/old.jar --rounds 1 -- -e planted -e annotated -e fixture -e pair -to 1s"
+                "run JARS/new.jar --against JARS/old.jar --rounds 1 -- -e everyCpu -e planted -e annotated -e fixture -e pair -to 1s"
                         + SHORT_FORKS,
                 1);
 

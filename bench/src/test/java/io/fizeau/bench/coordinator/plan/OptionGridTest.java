@@ -81,7 +81,7 @@ class OptionGridTest {
         assertThat(tuning.baselines().values()).containsOnly(baseline);
         assertThat(tuning.typicalConfirmation().scenarios())
                 .isNotEmpty()
-                .allSatisfy(rows -> assertThat(rows.stream().map(TransportRows::transport))
+                .allSatisfy(scenario -> assertThat(scenario.rows().stream().map(TransportRows::transport))
                         .hasSize(1 + Math.min(3, otherCount))
                         .startsWith(baseline)
                         .doesNotHaveDuplicates());
@@ -132,7 +132,9 @@ class OptionGridTest {
                 Plans.HOST);
 
         assertThat(plan.tuning()).isEmpty();
-        assertThat(plan.schedule().scenarios()).hasSize(2).allMatch(rows -> rows.size() == 2);
+        assertThat(plan.schedule().scenarios())
+                .hasSize(2)
+                .allMatch(scenario -> scenario.rows().size() == 2);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.run.DeclaredServerOptions;
 import java.util.ArrayList;
@@ -92,8 +93,13 @@ class RoundOrderTest {
                                 rowRounds,
                                 DeclaredServerOptions.NONE)))
                 .toList();
-        return new Schedule(
-                TransportRows.scenarios(rows, variants), rounds, seed, Map.of(), Set.of(), Set.of(), Map.of());
+        return Schedule.of(
+                        TransportRows.scenarios(rows, variants).stream()
+                                .map(members -> PlannedScenario.alone(members, ""))
+                                .toList(),
+                        seed,
+                        Map.of())
+                .withRounds(rounds);
     }
 
     private static List<PlannedRow> rows(Schedule plan, int round) {

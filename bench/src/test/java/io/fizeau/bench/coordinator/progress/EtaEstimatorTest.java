@@ -3,24 +3,22 @@ package io.fizeau.bench.coordinator.progress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.Schedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class EtaEstimatorTest {
     private static final PlannedRow SHORT = new PlannedRow("a.B.one", Map.of(), "a", "one", 2);
     private static final PlannedRow LONG = new PlannedRow("a.B.two", Map.of(), "a", "two", 2);
     private static final Schedule SCHEDULE = new Schedule(
-            List.of(List.of(SHORT, LONG)),
+            List.of(PlannedScenario.alone(List.of(SHORT, LONG), "")),
             2,
+            false,
             1,
-            Map.of(SHORT, Duration.ofSeconds(1), LONG, Duration.ofSeconds(4)),
-            Set.of(),
-            Set.of(),
-            Map.of());
+            Map.of(SHORT, Duration.ofSeconds(1), LONG, Duration.ofSeconds(4)));
 
     private long nowNs;
 

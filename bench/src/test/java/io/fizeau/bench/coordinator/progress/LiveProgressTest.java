@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.progress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +70,7 @@ class LiveProgressTest {
     }
 
     private LiveProgress display(int lines, int columns) {
-        Schedule schedule = new Schedule(List.of(List.of(ROW)), 4, 1, Map.of(), Set.of(), Set.of(), Map.of());
+        Schedule schedule = new Schedule(List.of(PlannedScenario.alone(List.of(ROW), "")), 4, false, 1, Map.of());
         return new LiveProgress(
                 new PrintStream(bytes, true, StandardCharsets.UTF_8),
                 () -> new ScreenSize(lines, columns),

@@ -4,21 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.Schedule;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PlainProgressTest {
     private static final PlannedRow ROW = new PlannedRow("a.B.one", Map.of(), "a", "one", 2);
-    private static final Schedule SCHEDULE =
-            new Schedule(List.of(List.of(ROW)), 2, 1, Map.of(ROW, Duration.ofSeconds(4)), Set.of(), Set.of(), Map.of());
+    private static final Schedule SCHEDULE = new Schedule(
+            List.of(PlannedScenario.alone(List.of(ROW), "")), 2, false, 1, Map.of(ROW, Duration.ofSeconds(4)));
 
     private long nowNs;
 
@@ -43,7 +43,11 @@ class PlainProgressTest {
     void shouldAnnounceOnlyALongFork(int seconds, int lineCount) {
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         Schedule schedule = new Schedule(
-                List.of(List.of(ROW)), 2, 1, Map.of(ROW, Duration.ofSeconds(seconds)), Set.of(), Set.of(), Map.of());
+                List.of(PlannedScenario.alone(List.of(ROW), "")),
+                2,
+                false,
+                1,
+                Map.of(ROW, Duration.ofSeconds(seconds)));
         EtaEstimator eta = new EtaEstimator(schedule, any -> Duration.ZERO, ExtraWork.NONE, () -> nowNs);
 
         new PlainProgress(new PrintStream(log, true, UTF_8), eta, () -> nowNs).onForksStart(List.of(ROW));

@@ -24,7 +24,7 @@ import io.fizeau.bench.coordinator.plan.ForkPlan;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.RowCatalog;
 import io.fizeau.bench.coordinator.progress.EtaEstimator;
-import io.fizeau.bench.coordinator.progress.SweepProgress;
+import io.fizeau.bench.coordinator.runfolder.GitCommand;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunMetadata;
 import io.fizeau.bench.coordinator.source.BenchmarkSource;
@@ -38,9 +38,14 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
+import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.jmh.LatencyResult;
 import io.fizeau.results.cli.ExitStatus;
 import io.fizeau.results.diagnosis.Counter;
+import io.fizeau.results.run.Manifest;
+import io.fizeau.results.run.ManifestScenario;
+import io.fizeau.results.run.ProjectCommit;
+import io.fizeau.results.run.RunReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -48,6 +53,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +74,7 @@ class PipelineIT {
     private final FakeForks forks = new FakeForks();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final List<Plan> plans = new ArrayList<>();
+    private Runnable onNextSchedule = () -> {};
 
     @TempDir
     Path home;
@@ -134,6 +141,75 @@ class PipelineIT {
         assertRepeatable(Experiment.ofJar(ClassPath.parse(jar.toString())));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 4, 7", "2, 2, 2"})
+    void shouldRunTheForksThatAJarDeclaresUnlessTheRoundsAreSet(int rounds, int ofFew, int ofMany) throws IOException {
+        Path jar = JmhJar.write(
+                home.resolve("demo.jar"),
+                "@Benchmark @BenchmarkMode(Mode.AverageTime) @Fork(1) public void few() {}"
+                        + " @Benchmark @BenchmarkMode(Mode.AverageTime) @Fork(7) public void many() {}");
+        Experiment experiment =
+                Experiment.ofJar(ClassPath.parse(jar.toString())).with(AGAINST, List.of("self"));
+
+        run(rounds == 0 ? experiment : experiment.with(ROUNDS, rounds), ExitStatus.OK);
+
+        assertThat(RunReader.read(runFolder()).rows())
+                .hasSize(4)
+                .allSatisfy(row ->
+                        assertThat(row.forks()).hasSize(row.key().benchmark().endsWith("few") ? ofFew : ofMany));
+    }
+
+    @Test
+    void shouldStoreTheCommitOfAJarButNoRemote(@TempDir Path project) throws Exception {
+        Path source = Files.writeString(project.resolve("Demo.java"), "");
+        Path jar = JmhJar.write(
+                Files.createDirectory(project.resolve("target")).resolve("demo.jar"),
+                "@Benchmark @BenchmarkMode(Mode.AverageTime) public void work() {}");
+        GitCommand.run(project, "init", "-q");
+        GitCommand.run(project, "remote", "add", "origin", "https://private.invalid/demo.git");
+        GitCommand.run(project, "add", "Demo.java");
+        GitCommand.run(
+                project,
+                "-c",
+                "user.name=x",
+                "-c",
+                "user.email=x@x.invalid",
+                "-c",
+                "commit.gpgSign=false",
+                "commit",
+                "-qm",
+                "x");
+        Files.writeString(source, "changed");
+        Instant date = Instant.parse(GitCommand.run(project, "log", "--format=%cI"));
+
+        run(Experiment.ofJar(ClassPath.parse(jar.toString())).with(ROUNDS, 1), ExitStatus.OK);
+
+        assertThat(RunReader.read(runFolder()).manifest().project())
+                .contains(new ProjectCommit(GitCommand.run(project, "rev-parse", "HEAD"), date.toString(), true));
+        assertThat(runFolder().resolve("manifest.json")).content().doesNotContain("private.invalid");
+    }
+
+    @Test
+    void shouldNotCompleteAGridBeforeItsConfirmation() {
+        List<Boolean> completeStates = new ArrayList<>();
+        forks.counters = row -> Map.of(Counter.CLIENT_BUSY, 1.0);
+        forks.timeNs = row -> row.name().contains("512") ? 500 : 1_000;
+        onNextSchedule =
+                () -> completeStates.add(RunReader.readManifest(runFolder()).complete());
+        Experiment experiment = Experiment.ofSuites()
+                .with(SUITES, List.of("throughput"))
+                .with(TRANSPORTS, List.of("udp"))
+                .with(ROUNDS, 4)
+                .withJmh(List.of("-p", "mtu=512,1024,2048"));
+
+        run(experiment, ExitStatus.OK);
+
+        Manifest manifest = RunReader.readManifest(runFolder());
+        assertThat(completeStates).containsExactly(false);
+        assertThat(manifest.complete()).isTrue();
+        assertThat(manifest.scenarios()).extracting(ManifestScenario::stage).containsExactly(0, 1);
+    }
+
     @Test
     void shouldBracketTheCapacityInASweep() {
         Experiment experiment = Experiment.ofSweep()
@@ -166,15 +242,18 @@ class PipelineIT {
         assertThat(run(experiment, status)).containsIgnoringWhitespaces(expected);
     }
 
-    private void assertRepeatable(Experiment blank) {
-        Path folder;
+    private Path runFolder() {
         try (Stream<Path> files = Files.list(home)) {
-            folder = files.filter(file -> Files.exists(file.resolve(RunFolder.EXPERIMENT_FILE)))
+            return files.filter(file -> Files.exists(file.resolve(RunFolder.EXPERIMENT_FILE)))
                     .findFirst()
                     .orElseThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private void assertRepeatable(Experiment blank) {
+        Path folder = runFolder();
         assertThat(folder.resolve("report.html")).isNotEmptyFile();
         Experiment stored =
                 ExperimentYaml.read(YamlFile.of(folder.resolve(RunFolder.EXPERIMENT_FILE)), blank, Set.of());
@@ -210,7 +289,20 @@ class PipelineIT {
             @Override
             public ProgressListener onStart(Plan plan, List<PreparedVariant> variants, EtaEstimator eta) {
                 plans.add(plan);
-                return new SweepProgress(terminal.onStandardError());
+                return new ProgressListener() {
+                    @Override
+                    public void onStep(String description) {}
+
+                    @Override
+                    public void onMessage(String line) {
+                        terminal.out().println(line);
+                    }
+
+                    @Override
+                    public void onNextSchedule(Schedule schedule) {
+                        onNextSchedule.run();
+                    }
+                };
             }
         };
         return new Pipeline(context, listener, source -> new WithFakeForks(source, forks));
@@ -266,13 +358,12 @@ class PipelineIT {
         }
 
         @Override
-        public ForkOutcome runStep(RunFolder folder, PlannedRow row, ForkPlan fork, int index, int round) {
+        public ForkOutcome runStep(RunFolder folder, PlannedRow row, ForkPlan fork, int round) {
             ForkOutcome outcome = forks.runOpenLoop(row, fork.timing().measuredTime(), CAPACITY_PER_SECOND);
             LatencyResult responses =
                     (LatencyResult) outcome.result().getSecondaryResults().get("response");
-            Path file = folder.histogramDirectory().resolve(RunFolder.forkPrefix(index) + "-response.hlog");
+            Path file = folder.path().resolve("0-response.hlog");
             try {
-                Files.createDirectories(folder.histogramDirectory());
                 HistogramLogWriter log = new HistogramLogWriter(file.toFile());
                 log.outputComment("[response in nanoseconds; benchmark=" + row.benchmark() + " transport=any]");
                 log.outputLogFormatVersion();
@@ -282,7 +373,7 @@ class PipelineIT {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return outcome;
+            return outcome.withFiles(List.of(file));
         }
 
         @Override

@@ -97,9 +97,8 @@ class RedactionTest {
         final RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x", REDACTION);
         folder.writeManifest(RunFolderTest.manifest(
                 true, List.of("run", "--server", "lab:4000"), Map.of("hostName", "lab", "kernel", "built by a@lab")));
-        Files.createDirectories(folder.histogramDirectory());
-        Files.writeString(folder.histogramDirectory().resolve("000-response.hlog"), "#server=lab:4000\n1,2,3,H+lab/\n");
-        folder.redactHistograms(0);
+        folder.addForkFiles(
+                0, List.of(Files.writeString(runs.resolve("0-response.hlog"), "#server=lab:4000\n1,2,3,H+lab/\n")));
 
         try (Stream<Path> files = Files.walk(folder.path())) {
             assertThat(files.filter(Files::isRegularFile))

@@ -53,7 +53,7 @@ class RunFolderTest {
 
         JsonNode json =
                 new ObjectMapper().readTree(Files.readString(folder.path().resolve("manifest.json")));
-        assertThat(json.get("schema").asString()).isEqualTo("fizeau.manifest/6");
+        assertThat(json.get("schema").asString()).isEqualTo("fizeau.manifest/7");
         assertThat(json.get("complete").asBoolean()).isTrue();
         assertThat(json.get("rounds").get("seed").asLong()).isEqualTo(7);
         assertThat(json.get("transports").get(0).get("tck").get("verdict").asString())
@@ -115,6 +115,8 @@ class RunFolderTest {
                 List.of(new SkippedTransport("u", "why")),
                 List.of(),
                 null,
+                null,
+                List.of(),
                 List.of(new ManifestForkEntry(
                         0,
                         0,
@@ -139,17 +141,20 @@ class RunFolderTest {
     }
 
     @Test
-    void shouldGiveThePositionOfADiscardedForkToAnother(@TempDir Path runs) throws IOException {
+    void shouldNumberAndDeleteTheFilesOfOneFork(@TempDir Path runs, @TempDir Path scratch) throws IOException {
         RunFolder folder = RunFolder.create(runs, STARTED, "x");
-        Path histograms = Files.createDirectories(folder.histogramDirectory());
-        for (String name : List.of("100-service.hlog", "100-size.4k.hlog", "101-service.hlog", "1000-service.hlog")) {
-            Files.writeString(histograms.resolve(name), name);
+        for (int index : List.of(100, 1000)) {
+            List<Path> files = List.of(
+                    Files.writeString(scratch.resolve("1-service.hlog"), "of " + index),
+                    Files.writeString(scratch.resolve("1-timeline.csv"), ""));
+            folder.addForkFiles(index, files);
         }
 
-        folder.discardFork(100);
-        folder.renumberFork(101, 100);
+        folder.deleteFork(100);
 
-        assertThat(histograms.toFile().list()).containsExactlyInAnyOrder("100-service.hlog", "1000-service.hlog");
-        assertThat(histograms.resolve("100-service.hlog")).hasContent("101-service.hlog");
+        assertThat(scratch).isEmptyDirectory();
+        assertThat(folder.histogramDirectory().toFile().list())
+                .containsExactlyInAnyOrder("1000-service.hlog", "1000-timeline.csv");
+        assertThat(folder.histogramDirectory().resolve("1000-service.hlog")).hasContent("of 1000");
     }
 }

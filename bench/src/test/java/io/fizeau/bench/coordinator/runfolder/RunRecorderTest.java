@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fizeau.bench.common.settings.UserIdentity;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.engine.PlannedScenario;
+import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestHost;
 import io.fizeau.results.run.ManifestPath;
+import io.fizeau.results.run.ManifestScenario;
 import io.fizeau.results.run.ManifestTransport;
+import io.fizeau.results.run.MeasurementMethod;
 import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
+import io.fizeau.results.run.ProjectCommit;
 import io.fizeau.results.run.RoundCounts;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
@@ -27,7 +33,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -101,6 +106,9 @@ class RunRecorderTest {
                 Map.of("collector", "G1"),
                 Map.of("collector", "Z"),
                 transports));
+        ProjectCommit project = new ProjectCommit("abc", "2027-01-08T00:00:00Z", true);
+        List<ManifestScenario> scenarios = List.of(new ManifestScenario(
+                1, 5, MeasurementMethod.BLOCKS, "why", List.of(new RowKey("a.B.c", Map.of("p", "1")))));
         RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x");
         folder.writeManifest(new RunManifest(
                 Manifest.SCHEMA,
@@ -122,6 +130,8 @@ class RunRecorderTest {
                 skipped,
                 hosts,
                 path,
+                project,
+                scenarios,
                 List.of(new ManifestForkEntry(
                         0, 0, 0, "", "a.B.c", Map.of(), "FAILED", "", "", "", Map.of(), List.of())),
                 null,
@@ -142,6 +152,8 @@ class RunRecorderTest {
         assertThat(manifest.skipped()).isEqualTo(skipped);
         assertThat(manifest.hosts()).isEqualTo(hosts);
         assertThat(manifest.networkPath()).contains(path);
+        assertThat(manifest.project()).contains(project);
+        assertThat(manifest.scenarios()).isEqualTo(scenarios);
         assertThat(manifest.comparison().variants()).isEqualTo(variants);
 
         JsonNode json = RunReader.manifestJson(run.files());
@@ -198,7 +210,7 @@ class RunRecorderTest {
         RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x", redaction);
         RunRecorder recorder = new RunRecorder(
                 folder,
-                new Schedule(List.of(rows), 1, 1, Map.of(), Set.of(), Set.of(), Map.of()),
+                new Schedule(List.of(PlannedScenario.alone(rows, "")), 1, false, 1, Map.of()),
                 "",
                 List.of(),
                 List.of(),
@@ -214,6 +226,7 @@ class RunRecorderTest {
                         List.of(),
                         List.of(),
                         Optional.empty(),
+                        Optional.empty(),
                         List.of(),
                         RunChecks.DEFAULT));
         String firstOptions = String.join(" ", optionsByRow.get(0));
@@ -228,9 +241,16 @@ class RunRecorderTest {
                     0,
                     i,
                     new ForkOutcome(
-                            result(rows.get(i), options), "", notes, List.of(), server, Instant.EPOCH, Instant.EPOCH));
+                            result(rows.get(i), options),
+                            "",
+                            notes,
+                            List.of(),
+                            server,
+                            List.of(),
+                            Instant.EPOCH,
+                            Instant.EPOCH));
         }
-        recorder.finish(true, "");
+        recorder.finish(new RunOutcome(true, "", 0));
         return folder.reader().readAllForks();
     }
 

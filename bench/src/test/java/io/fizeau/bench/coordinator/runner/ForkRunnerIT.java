@@ -66,16 +66,17 @@ class ForkRunnerIT {
             }
             runner.use(archive);
 
-            ForkOutcome outcome = runner.run(row, 0, 0);
+            ForkOutcome outcome = runner.run(row, 0);
 
             assertThat(outcome.reason()).isEmpty();
             assertThat(Files.readString(folder.jmhLog())).contains("TcpNioTransport source: shared objects file");
             assertThat(JmhJson.normalize(outcome.result().getParams()).getJvmArgs())
                     .as("recorded JVM options are reproducible")
                     .noneMatch(argument -> argument.contains("classes.jsa"));
+            assertThat(outcome.files()).anyMatch(file -> file.endsWith("0-service.hlog"));
         }
         assertThat(folder.histogramDirectory())
-                .as("histograms of the measured fork")
-                .isDirectoryContaining("glob:**/000*");
+                .as("the files of a fork that was not recorded")
+                .doesNotExist();
     }
 }

@@ -16,7 +16,7 @@ class SharedForkTest {
     private final PlannedRow gap = row("gap");
     private final PlannedRow tail = row("tail");
     private final SharedFork fork = new SharedFork(List.of(gap, tail));
-    private final ForkOutcome success = new FakeForks().run(gap, 0, 0);
+    private final ForkOutcome success = new FakeForks().run(gap, 0);
 
     @Test
     void shouldGiveARowTheFindingsOfTheForkAndOfItsOwnPart() {

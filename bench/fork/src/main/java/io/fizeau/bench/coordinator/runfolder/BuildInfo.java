@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.runfolder;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.core.host.HostFiles;
 import io.fizeau.results.run.BuildFields;
+import io.fizeau.results.run.ProjectCommit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,8 +42,16 @@ public record BuildInfo(
      * @param home the root of the working tree.
      */
     public static BuildInfo read(final Path home) {
-        final GitState git = GitState.read(home);
-        return of(properties(), git.commit(), git.dirty(), currentJarSha256());
+        String reason = "no git working tree";
+        try {
+            if (Files.exists(home.resolve(".git"))) {
+                final ProjectCommit git = GitState.read(home);
+                return of(properties(), git.commit(), Boolean.toString(git.dirty()), currentJarSha256());
+            }
+        } catch (final IOException e) {
+            reason = String.valueOf(e.getMessage());
+        }
+        return of(properties(), HostFiles.UNAVAILABLE + reason, HostFiles.UNAVAILABLE + reason, currentJarSha256());
     }
 
     /**
@@ -140,34 +149,6 @@ public record BuildInfo(
             return MessageDigest.getInstance("SHA-256");
         } catch (final NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
-    }
-
-    /**
-     * The commit of a working tree, and whether tracked files differ from it.
-     *
-     * @param commit the hash, or why it is not known.
-     * @param dirty {@code true}, {@code false}, or why it is not known.
-     */
-    private record GitState(String commit, String dirty) {
-        static GitState read(final Path home) {
-            if (!Files.exists(home.resolve(".git"))) {
-                return unknown("no git working tree");
-            }
-            try {
-                final String commit = GitCommand.run(home, "rev-parse", "HEAD");
-                final String changes = GitCommand.run(home, "status", "--porcelain", "--untracked-files=no");
-                return new GitState(commit, Boolean.toString(!changes.isEmpty()));
-            } catch (final IOException e) {
-                return unknown(String.valueOf(e.getMessage()));
-            } catch (final InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return unknown("interrupted");
-            }
-        }
-
-        private static GitState unknown(final String reason) {
-            return new GitState(HostFiles.UNAVAILABLE + reason, HostFiles.UNAVAILABLE + reason);
         }
     }
 
