@@ -8,9 +8,11 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Puts a comparison into words, such as {@code 7% slower (2-13%)} or {@code 37x faster (34-40)}. Stateless. */
 public final class OutcomeText {
@@ -18,6 +20,7 @@ public final class OutcomeText {
     private static final double MIN_FACTOR = 1.5;
 
     private static final double MAX_FACTOR = 1_000;
+    private static final double MAX_BOUND = 0.15;
     private static final Set<String> SPEED_UNITS = Set.of("ns", "us", "ms", "s", "ns/op", "1/s", "MB/s", "Mbit/s");
 
     private static final Pattern DECIMAL_RANGE = Pattern.compile("(\\d+\\.\\d+)-(\\d+\\.\\d+)%?");
@@ -39,6 +42,12 @@ public final class OutcomeText {
             case INCONCLUSIVE -> {
                 if (interval.isSignificant() || interval.isWithin(metric.threshold())) {
                     yield "unclear (a value is uncertain)";
+                }
+                final Optional<String> bound = bound(interval);
+                if (bound.isPresent()
+                        && Stream.of(comparison.value(), comparison.baselineValue())
+                                .noneMatch(side -> side.isUncertain() || side.isLowerBound())) {
+                    yield bound.get();
                 }
                 final boolean isLowerBetter = metric.better() == MetricDirection.LOWER;
                 yield "unclear (" + change(metric, isLowerBetter ? interval.high() : interval.low()) + " to "
@@ -88,6 +97,14 @@ public final class OutcomeText {
                         .stripTrailingZeros()
                         .toPlainString()
                 + "%)";
+    }
+
+    /** Returns how close to 1 an interval without a verdict lies, such as {@code within 13%}; empty if it is too wide to say much. */
+    public static Optional<String> bound(final RatioEstimate interval) {
+        final double factor = Math.max(interval.high(), 1 / interval.low());
+        return interval.isWithin(MAX_BOUND)
+                ? Optional.of("within " + (int) Math.ceil(100 * factor - 100) + '%')
+                : Optional.empty();
     }
 
     /** Returns a confidence level, such as {@code 95%}, given 1 minus that level. */

@@ -38,10 +38,11 @@ public record Contrast(
         return switch (verdict()) {
             case EQUIVALENT -> OutcomeText.equivalence(metric);
             case INCONCLUSIVE ->
-                "unclear (at most "
-                        + OutcomeText.change(
-                                metric, metric.better() == MetricDirection.HIGHER ? ratio.low() : ratio.high())
-                        + ')';
+                OutcomeText.bound(ratio)
+                        .orElseGet(() -> "unclear (at most "
+                                + OutcomeText.change(
+                                        metric, metric.better() == MetricDirection.HIGHER ? ratio.low() : ratio.high())
+                                + ')');
             case TOO_FEW_ROUNDS -> OutcomeText.change(metric, ratio.ratio()) + " (no interval)";
             default -> OutcomeText.difference(metric, ratio);
         };

@@ -42,6 +42,11 @@ public record Percentile(String latencyName, String percentileName) implements F
         return new Percentile(OpenLoopMetrics.isOpenLoop(row) ? RESPONSE : CLOSED_LOOP, percentileName);
     }
 
+    /** Returns whether the boundaries of time slices can determine a percentile of some forks. Tables and charts omit it. */
+    public static boolean isRaisedBySlices(final double percent, final List<ForkResult> forks) {
+        return percent > MAX_SLICED_PERCENT && forks.stream().anyMatch(Slices::isSliced);
+    }
+
     @Override
     public double applyAsDouble(final ForkResult fork) {
         if (Responses.hasOnlyPlaceholders(fork)) {
@@ -116,7 +121,7 @@ public record Percentile(String latencyName, String percentileName) implements F
         if (isMessageLatency() && StallRule.canDetermine(forks, merged)) {
             return Uncertainty.HOST_STALLS;
         }
-        if (percent() > MAX_SLICED_PERCENT && forks.stream().anyMatch(Slices::isSliced)) {
+        if (isRaisedBySlices(percent(), forks)) {
             return Uncertainty.TIME_SLICES;
         }
         if (latencyName.equals(RESPONSE) && OpenLoopMetrics.isLagExcessive(scheduleLagNs(forks), merged.valueNs())) {

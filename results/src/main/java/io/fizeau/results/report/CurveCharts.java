@@ -8,6 +8,7 @@ import io.fizeau.results.metric.CurvePoint;
 import io.fizeau.results.metric.MergedPercentile;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.OpenLoopMetrics;
+import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.PercentileCurves;
 import io.fizeau.results.metric.RowCurves;
 import io.fizeau.results.run.Row;
@@ -109,6 +110,9 @@ final class CurveCharts {
                 rowCurves.curves().values().stream().findFirst().orElse(List.of());
         final Map<Double, ChartPoint> points = new TreeMap<>();
         for (final CurvePoint point : curve) {
+            if (Percentile.isRaisedBySlices(point.percentile(), row.successfulForks())) {
+                break;
+            }
             final MetricValue latency = point.latency();
             if (point.percentile() == 100) {
                 // All samples but one are beyond the minimum.

@@ -13,6 +13,7 @@ import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.MetricReaders;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.Percentile;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.suite.DefaultBaseline;
@@ -259,6 +260,8 @@ final class SuiteTable {
 
     static String text(final RunEvaluation evaluation, final ScenarioMember member, final SuiteColumn column) {
         final List<MetricValue> values = column.metrics().stream()
+                .filter(metric -> !Percentile.isRaisedBySlices(
+                        Metrics.percentOf(metric.id()), member.row().successfulForks()))
                 .map(metric -> evaluation.value(member, metric))
                 .toList();
         if (values.stream().noneMatch(MetricValue::isPresent)) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fizeau.results.StoredRuns;
 import io.fizeau.results.run.Intervention;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.store.StoreTable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -51,7 +53,7 @@ class EarlierReleasesTest {
     @Test
     void shouldShowWhatTheFourthFormatShowed() {
         assertThat(execute(0, "show", STORED.resolve("manifest-4.zip").toString()))
-                .containsPattern("aeron-ipc +225 ns +351 ns +599 ns +cache coherence +24x faster \\(23-26\\)")
+                .containsPattern("aeron-ipc +spin +225 ns +351 ns +599 ns +cache coherence +24x faster \\(23-26\\)")
                 .containsPattern("aeron-udp +121 ms +1 +766 B +1.9x faster \\(1.85-1.90\\)");
     }
 
@@ -60,6 +62,34 @@ class EarlierReleasesTest {
         assertThat(execute(0, "show", STORED.resolve("manifest-5.zip").toString()))
                 .contains("keep aeron-udp (with termLength=16777216)", "sleep is 18x slower (18-19)")
                 .containsPattern("aeron-udp +9.09 us +23.4 us +20.3 us +system calls +baseline");
+    }
+
+    @Test
+    void shouldFindTheStagesOfARunThatStoredNoScenarios() {
+        Run tuning = RunReader.read(STORED.resolve("manifest-5.zip"));
+        Run overview = RunReader.read(Path.of("reference/overview.zip"));
+
+        assertThat(tuning.filter(tuning.inFirstRounds(0)).rows())
+                .isNotEmpty()
+                .containsExactlyElementsOf(tuning.rows().stream()
+                        .filter(row -> TuningStage.SCREENING.includes(row.key().params()))
+                        .toList());
+        assertThat(overview.filter(overview.inFirstRounds(0)).rows())
+                .map(row -> row.suite().orElseThrow().label())
+                .containsOnly("roundtrip", "throughput");
+    }
+
+    @Test
+    void shouldPrintNothingBeyondP99FromSlicesButExportIt() {
+        String run = STORED.resolve("manifest-4.zip").toString();
+
+        assertThat(execute(0, "show", run, "--full")).contains(" p99 ").doesNotContain("p99.9");
+        execute(0, "export", "--out", store(), run);
+        assertThat(query("select distinct uncertain from metrics where metric = 'p99.9' and benchmark like 'Round%'"))
+                .containsExactly("true");
+        assertThat(query("select description from charts where name = 'percentiles' and title like 'Round%'"))
+                .isNotEmpty()
+                .noneMatch(chart -> chart.contains("99.9,") || chart.contains("\"\"max\"\""));
     }
 
     @Test

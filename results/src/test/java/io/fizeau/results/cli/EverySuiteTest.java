@@ -386,6 +386,12 @@ class EverySuiteTest {
                 boolean excludesOne = interval.low() > 1 || interval.high() < 1;
                 if (comparison.verdict().isDifference()) {
                     assertThat(excludesOne).as(comparison.outcomeText()).isTrue();
+                } else if (comparison.outcomeText().startsWith("within ")) {
+                    int percent = Integer.parseInt(comparison.outcomeText().replaceAll("\\D", ""));
+                    assertThat(excludesOne).isFalse();
+                    assertThat(percent).isLessThanOrEqualTo(15);
+                    assertThat(interval.isWithin(percent / 100.0)).isTrue();
+                    assertThat(interval.isWithin((percent - 1) / 100.0)).isFalse();
                 } else if (comparison.outcomeText().matches("unclear \\(.* to .*")) {
                     assertThat(comparison.outcomeText())
                             .matches(
