@@ -152,7 +152,7 @@ class BundledPluginsIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("release")
     void shouldMeasureOnTheLibrarysEventLoopThreadsWithoutFurtherOptions() throws IOException, InterruptedException {
         String arguments = "run --rounds 1 --suites roundtrip --sizes 32 --transports netty,grpc?rpc=unary"
                 + " -- -wi 0 -i 1 -r 100ms";

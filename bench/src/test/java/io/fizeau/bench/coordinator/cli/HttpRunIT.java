@@ -134,7 +134,7 @@ class HttpRunIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"exit", "hang"})
-    @Tag("ci")
+    @Tag("release")
     void shouldKeepAManagedServerIfARunningOneGoesDown(String fault) throws Exception {
         try (RunningProcess server = TimedHttpServer.start()) {
             Path pids = home.resolve("pids");
@@ -159,7 +159,7 @@ class HttpRunIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("release")
     void shouldMeasureServersOneAtATimeIfTheyCannotRunTogether() throws Exception {
         Path file = Files.writeString(home.resolve("servers.yaml"), """
                 url: http://{host}:{port}/sleep/1000

@@ -92,6 +92,7 @@ class ManagedProcessIT {
         }
     }
 
+    @Tag("release")
     @ParameterizedTest
     @CsvSource({
         "roundtrip, corrupt, corrupts messages",

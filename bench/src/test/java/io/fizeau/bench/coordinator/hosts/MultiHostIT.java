@@ -302,6 +302,7 @@ class MultiHostIT {
         }
     }
 
+    @Tag("hosts")
     @Test
     void shouldFinishRunWhenServerHostDies() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(2, "")) {
@@ -333,6 +334,7 @@ class MultiHostIT {
         }
     }
 
+    @Tag("hosts")
     @Test
     void shouldFailAndKeepRemoteResultsWhenOutIsUnwritable() throws Exception {
         try (NamespaceHosts hosts = NamespaceHosts.start(1, "")) {
