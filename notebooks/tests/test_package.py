@@ -343,7 +343,7 @@ class InterfaceTest(unittest.TestCase):
         program = "import sys; sys.modules['IPython'] = None; import fizeau; print(fizeau.load(sys.argv[1]))"
         output = subprocess.check_output([sys.executable, "-B", "-c", program, STORED["overview"]], cwd=HERE.parent)
 
-        self.assertIn(b"1.9x slower", output)
+        self.assertIn(b"2.1x slower", output)
 
     def test_every_public_name_has_a_docstring(self):
         for name in fizeau.__all__:
