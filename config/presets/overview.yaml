@@ -3,8 +3,7 @@
 suites: [roundtrip, throughput, recovery]
 transports: [tcp-nio, tcp-blocking, aeron-udp, aeron-ipc]
 rounds: 4
-sequential: true # a table gets further rounds while one of its rows is unclear
-timeLimit: 150s
+timeLimit: 150s # for the additional rounds of a run with variants
 warmup: 600ms
 jmh: -r 600ms
 

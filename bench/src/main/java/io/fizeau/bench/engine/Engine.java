@@ -4,6 +4,8 @@ import io.fizeau.core.host.HostFiles;
 import io.fizeau.core.host.HostMemory;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.Notes;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,6 +98,15 @@ public final class Engine {
      * @param sequentialStop adds rounds for the scenarios that have no verdict yet; empty to run exactly the scheduled rounds.
      */
     public RunOutcome run(final Optional<SequentialStop> sequentialStop) {
+        return run(sequentialStop, _ -> Set.of());
+    }
+
+    /**
+     * Runs like the other method.
+     *
+     * @param furtherRows returns the rows that need one more round after fixed rounds, given the run so far.
+     */
+    public RunOutcome run(final Optional<SequentialStop> sequentialStop, final Function<Run, Set<RowKey>> furtherRows) {
         writer.onScenarios(schedule.scenarios());
         final Set<PlannedRow> laterRows = new HashSet<>(schedule.rows());
         for (final List<PlannedRow> stage : schedule.stages()) {
@@ -104,7 +115,7 @@ public final class Engine {
                 stop.beginStage(stage, shareOfTime(laterRows));
                 writer.onStoppingStatus(stop.status(), schedule.rounds());
             });
-            runStage(Set.copyOf(stage), laterRows, sequentialStop);
+            runStage(Set.copyOf(stage), laterRows, sequentialStop, furtherRows);
             if (isStopped()) {
                 break;
             }
@@ -128,10 +139,14 @@ public final class Engine {
     private void runStage(
             final Set<PlannedRow> rows,
             final Set<PlannedRow> laterRows,
-            final Optional<SequentialStop> sequentialStop) {
+            final Optional<SequentialStop> sequentialStop,
+            final Function<Run, Set<RowKey>> furtherRows) {
+        final Set<RowKey> prolonged = new HashSet<>();
         final IntFunction<Predicate<PlannedRow>> isNeeded = round -> row -> rows.contains(row)
                 && !isAbandoned(row)
-                && sequentialStop.map(stop -> stop.needsMoreRounds(row, round)).orElse(true);
+                && sequentialStop
+                        .map(stop -> stop.needsMoreRounds(row, round))
+                        .orElse(round < schedule.rounds() || prolonged.contains(row.key()));
         int rounds = schedule.rounds();
         int finishedRounds = 0;
         while (finishedRounds < rounds && !isStopped() && !rows.stream().allMatch(this::isAbandoned)) {
@@ -147,6 +162,10 @@ public final class Engine {
                 stop.onRoundEnd(writer, finishedRounds, elapsed, forkTimes);
                 rounds = stop.plannedRounds(finishedRounds);
                 writer.onStoppingStatus(stop.status(), rounds);
+            } else if (finishedRounds == rounds) {
+                prolonged.clear();
+                writer.read().map(furtherRows).ifPresent(prolonged::addAll);
+                rounds += rows.stream().anyMatch(isNeeded.apply(finishedRounds)) ? 1 : 0;
             }
             final Map<PlannedRow, Integer> remaining =
                     new HashMap<>(remainingForks(isNeeded.apply(finishedRounds), finishedRounds, rounds));

@@ -20,9 +20,13 @@ final class GroupStarter {
     /** The factor by which the memory usage of a fork may grow after its warm-up. */
     private static final double MEMORY_GROWTH_FACTOR = 1.5;
 
-    /** Two forks start together if this many would fit, because their servers do not exist yet. */
+    /** Each further fork that starts at once needs room for this many, because their servers do not exist yet. */
     private static final int OVERLAP_MEMORY_FACTOR = 4;
 
+    /** All of them verify their messages on the same two CPUs. */
+    private static final int MAX_OVERLAPPING_STARTS = 3;
+
+    private final int cpuCount = Runtime.getRuntime().availableProcessors();
     private final Function<PlannedRow, ForkLauncher> launchers;
     private final LongSupplier availableBytes;
     private final Map<PlannedRow, Long> residentBytesByRow = new HashMap<>();
@@ -85,7 +89,7 @@ final class GroupStarter {
                 group.add(fork);
                 if (!launcher.startsConcurrently()) {
                     observeMemory(fork);
-                    group.awaitStarts(mayOverlapNextStart(scenario, row) ? 1 : 0);
+                    group.awaitStarts(overlappingStarts(scenario, row));
                     forks.values().forEach(this::observeMemory);
                 }
             }
@@ -98,9 +102,14 @@ final class GroupStarter {
         forkMemoryBytes = Math.max(forkMemoryBytes, (long) (MEMORY_GROWTH_FACTOR * fork.residentBytes()));
     }
 
-    /** A starting JVM uses little more than one CPU. The foreign processes of a controlled row may have any size. */
-    private boolean mayOverlapNextStart(final PlannedScenario scenario, final PlannedRow row) {
-        return !scenario.controlledRows().contains(row)
-                && availableBytes.getAsLong() >= OVERLAP_MEMORY_FACTOR * forkMemoryBytes;
+    /**
+     * Returns how many forks may still be starting when the next one starts. Each uses little more than one CPU. The foreign processes
+     * of a controlled row may have any size.
+     */
+    private int overlappingStarts(final PlannedScenario scenario, final PlannedRow row) {
+        final long fittingCount = availableBytes.getAsLong() / (OVERLAP_MEMORY_FACTOR * forkMemoryBytes);
+        return scenario.controlledRows().contains(row)
+                ? 0
+                : (int) Math.min(fittingCount, Math.clamp(cpuCount - 1L, 1, MAX_OVERLAPPING_STARTS));
     }
 }

@@ -1,5 +1,6 @@
 package io.fizeau.bench.engine;
 
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Variant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,6 +16,11 @@ import java.util.Map;
  * @param rounds the number of rounds in which the row has a fork.
  */
 public record PlannedRow(String benchmark, Map<String, String> params, String name, String scenarioLabel, int rounds) {
+    /** Returns its identity in a stored run. */
+    public RowKey key() {
+        return new RowKey(benchmark, params);
+    }
+
     /** Copies the map. */
     public PlannedRow {
         params = Collections.unmodifiableMap(new LinkedHashMap<>(params));

@@ -179,7 +179,10 @@ public record Schedule(
      * Returns the number of forks of a row that precede a round. Its first is in round 0.
      */
     private int forksBefore(final int rowRounds, final int round) {
-        return isSequential ? round : (int) Math.ceilDiv((long) round * rowRounds, Math.max(1, rounds));
+        if (isSequential) {
+            return round;
+        }
+        return round >= rounds ? rowRounds + round - rounds : (int) Math.ceilDiv((long) round * rowRounds, rounds);
     }
 
     /** Returns the values of each parameter that has more than one value, in planning order. */

@@ -88,10 +88,6 @@ public final class SequentialStop {
         return finishedRounds < row.rounds() || unresolvedRows.contains(row);
     }
 
-    private static RowKey key(final PlannedRow row) {
-        return new RowKey(row.benchmark(), row.params());
-    }
-
     /**
      * Analyzes the run if an interim analysis is scheduled after this round, or the time limit is reached.
      *
@@ -120,7 +116,7 @@ public final class SequentialStop {
         // further one.
         final Predicate<PlannedRow> isTested = row -> isLook || isLastAnalysis || row.rounds() == finishedRounds;
         unresolvedRows = stageRows.stream()
-                .filter(row -> unresolved.contains(key(row)) || (!isTested.test(row) && unresolvedRows.contains(row)))
+                .filter(row -> unresolved.contains(row.key()) || (!isTested.test(row) && unresolvedRows.contains(row)))
                 .collect(Collectors.toSet());
         if (finishedRounds < minRounds) {
             return;

@@ -26,6 +26,7 @@ import io.fizeau.results.run.MeasurementMethod;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.RoundCounts;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
@@ -45,8 +46,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -74,6 +77,7 @@ class EngineTest {
     private boolean isSliced = true;
     private boolean isBySuite;
     private boolean isFinished = true;
+    private Function<Run, Set<RowKey>> furtherRows = run -> Set.of();
     private RunChecks checks = RunChecks.DEFAULT;
     private BooleanSupplier isInterrupted = () -> false;
     private LongSupplier availableBytes = () -> Long.MAX_VALUE;
@@ -100,6 +104,28 @@ class EngineTest {
                 .hasSize(4)
                 .allSatisfy((row, rounds) -> assertThat(rounds)
                         .isEqualTo(IntStream.range(0, row.rounds()).boxed().toList()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 4", "false, 4", "false, 3"})
+    void shouldAddRoundsOnlyToTheScenarioThatNeedsThem(boolean inStages, int ownRoundCount) {
+        benchmarks = List.of("x.Bench.one", "x.Bench.two");
+        ownRounds = Map.of("x.Bench.one", ownRoundCount);
+        isBySuite = inStages;
+        furtherRows = run -> run.rows().stream()
+                .filter(row ->
+                        row.key().benchmark().endsWith("one") && row.forks().size() < ownRoundCount + 2)
+                .map(Row::key)
+                .collect(Collectors.toSet());
+
+        Run run = run(4);
+
+        assertThat(run.rows()).hasSize(4).allSatisfy(row -> {
+            assertThat(row.successfulForks()).hasSize(row.key().benchmark().endsWith("one") ? ownRoundCount + 2 : 4);
+            assertThat(Validity.of(run, row).isValid()).isTrue();
+        });
+        assertThat(run.manifest().rounds().planned())
+                .isEqualTo(run.manifest().rounds().finished());
     }
 
     @Test
@@ -600,6 +626,15 @@ class EngineTest {
                 .isLessThanOrEqualTo(0.05);
     }
 
+    @ParameterizedTest
+    @ValueSource(doubles = {0.01, 0.05, 0.1})
+    void shouldRarelyPassAClearRegressionOnAnyHost(double noise) {
+        assertThat(fraction(
+                        simulateGates(index -> noise, NoiseShape.NORMAL, 1.13, EngineTest::growingLimit, 60),
+                        GateOutcome.PASSED))
+                .isLessThanOrEqualTo(0.05);
+    }
+
     /** The other benchmarks have so little noise that they pass at once, and leave all the time to the regressed one. */
     @Tag("release")
     @Tag("gate")
@@ -776,6 +811,6 @@ class EngineTest {
                         progress,
                         isInterrupted,
                         availableBytes)
-                .run(stop);
+                .run(stop, furtherRows);
     }
 }

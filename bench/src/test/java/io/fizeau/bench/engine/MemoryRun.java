@@ -14,7 +14,6 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.StoppingStatus;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +64,7 @@ final class MemoryRun implements RunWriter {
                 List.of(),
                 Map.of(),
                 "none",
-                new ComparisonPlan(plan.baseline(), plan.variants(), plan.order(), List.of(), GATE));
+                new ComparisonPlan(plan.baseline(), plan.variants(), plan.order(), List.of(), GATE, false));
         List<Row> rows = forks.entrySet().stream()
                 .map(row -> new Row(row.getKey(), row.getValue(), Optional.empty()))
                 .toList();
@@ -84,13 +83,15 @@ final class MemoryRun implements RunWriter {
         ForkEntry entry = new ForkEntry(
                 forkCount++,
                 round,
+                orderInRound,
                 "",
                 key,
                 true,
                 "",
+                outcome.startedAt().toString(),
+                outcome.endedAt().toString(),
                 outcome.notes(),
-                List.of(),
-                Optional.of(Duration.between(outcome.startedAt(), outcome.endedAt())));
+                List.of());
         forks.computeIfAbsent(key, any -> new ArrayList<>()).add(new ForkResult(entry, Optional.of(result), 0));
     }
 

@@ -9,11 +9,14 @@ import io.fizeau.results.metric.RecordedStalls;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.StallRule;
+import io.fizeau.results.metric.StateMetric;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.metric.WarmUpRules;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ForkSide;
+import io.fizeau.results.run.HostState;
 import io.fizeau.results.run.Notes;
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.ShortNames;
@@ -74,7 +77,12 @@ final class ComparisonEngine {
         final List<Estimate> estimates = new ArrayList<>();
         for (final RowPairing pairing : pairings) {
             for (final Metric metric : metricSelector.select(pairing)) {
-                estimates.add(engine.estimate(pairing, metric, metricSelector.checks(pairing)));
+                final RunChecks checks = metricSelector.checks(pairing);
+                // A state belongs to one run, and separate runs may have met different ones.
+                estimates.add(
+                        checks.failOnRegression() || !engine.isPaired()
+                                ? engine.estimatePooled(pairing, metric, checks)
+                                : engine.estimate(pairing, metric, checks));
             }
         }
         final double alpha = significance / (isFamily ? familySize(estimates) : 1);
@@ -83,14 +91,26 @@ final class ComparisonEngine {
                 .toList();
     }
 
-    /** A comparison before its test, whose level depends on the others. */
+    /**
+     * A comparison before its test, whose level depends on the others.
+     *
+     * @param ofStates the ratio in each state of the host for which the bounds must hold too.
+     */
     private record Estimate(
-            RowPairing pairing, MetricComparison comparison, DoubleFunction<RatioEstimate> ratioAtLevel) {
+            RowPairing pairing,
+            MetricComparison comparison,
+            DoubleFunction<RatioEstimate> ratioAtLevel,
+            List<RatioEstimate> ofStates) {
         MetricComparison tested(final double alpha, final double boundAlpha, final boolean isFamily) {
             final RatioEstimate interval = interval(alpha);
             final RatioEstimate limits = 2 * boundAlpha == alpha ? interval : interval(2 * boundAlpha);
-            return comparison.tested(
-                    interval, alpha, new OneSidedBounds(limits.low(), limits.high(), boundAlpha), isFamily);
+            double low = limits.low();
+            double high = limits.high();
+            for (final RatioEstimate ofState : ofStates) {
+                low = Math.min(low, ofState.withConfidence(1 - 2 * boundAlpha).low());
+                high = Math.max(high, ofState.withConfidence(1 - 2 * boundAlpha).high());
+            }
+            return comparison.tested(interval, alpha, new OneSidedBounds(low, high, boundAlpha), isFamily);
         }
 
         private RatioEstimate interval(final double alpha) {
@@ -183,7 +203,26 @@ final class ComparisonEngine {
                 comparison,
                 hasRatio && !hasMeans && !isConfounded
                         ? level -> candidate.merged(design).ratioTo(baseline.merged(design), ratio.pairs(), level)
-                        : ratio::withConfidence);
+                        : ratio::withConfidence,
+                List.of());
+    }
+
+    /** Uses all rounds. The bounds of a gate must not average away a regression in one state of the host. */
+    private Estimate estimatePooled(final RowPairing pairing, final Metric metric, final RunChecks checks) {
+        final Estimate pooled = estimate(pairing.with(Row::pooled), metric, checks);
+        final List<RatioEstimate> ofStates = pairing.candidate().stream()
+                .filter(_ -> isPaired())
+                .map(RunRow::row)
+                .flatMap(row -> row.states().stream()
+                        .filter(state -> !state.isOnlyState()
+                                && StateMetric.stateOf(row.inState(state), metric)
+                                        .isPresent()))
+                .map(state -> estimate(pairing.with(row -> row.inState(state)), metric, checks)
+                        .comparison()
+                        .ratio())
+                .filter(ratio -> ratio.pairs() >= HostState.MIN_ROUNDS)
+                .toList();
+        return new Estimate(pooled.pairing(), pooled.comparison(), pooled.ratioAtLevel(), ofStates);
     }
 
     private static boolean isTail(final Metric metric) {
@@ -217,10 +256,10 @@ final class ComparisonEngine {
             return Verdict.RUN_CONFOUNDED;
         }
         final int rounds = isPaired()
-                ? ratio.pairs()
+                ? ratio.pairs() + Math.min(baseline.otherStateCount(), candidate.otherStateCount())
                 : Math.min(
                         baseline.value.forks().count(), candidate.value.forks().count());
-        if (rounds < Verdict.MIN_ROUNDS) {
+        if (rounds < Verdict.MIN_ROUNDS || (isPaired() && ratio.pairs() < HostState.MIN_ROUNDS)) {
             return Verdict.TOO_FEW_ROUNDS;
         }
         if (baseline.isStalledStream
@@ -365,6 +404,13 @@ final class ComparisonEngine {
                     .orElse(-1);
         }
 
+        /** Returns the number of forks that have no value because the host was in another state. */
+        int otherStateCount() {
+            return rowMetric.forkMetric() instanceof StateMetric
+                    ? forks.size() - value.forks().count()
+                    : 0;
+        }
+
         /** Returns the mean over all of this side's forks or runs. The geometric mean of the unanswered requests would hide their bursts. */
         MetricValue mean(final ComparisonDesign design) {
             final double[] values = ComparisonSamples.toArray(
@@ -452,7 +498,7 @@ final class ComparisonEngine {
 
         Stream<String> warnings() {
             final List<String> warnings = new ArrayList<>();
-            final int absentCount = forks.size() - value.forks().count();
+            final int absentCount = forks.size() - value.forks().count() - otherStateCount();
             if (value.isPresent() && absentCount > 0) {
                 warnings.add(absentCount + " of " + NumberFormats.pluralize(forks.size(), "fork") + " without "
                         + rowMetric.id());

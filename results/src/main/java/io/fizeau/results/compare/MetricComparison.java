@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param ratio the estimate of {@code value} divided by {@code baselineValue}. Tables, charts and the verdict
  *     use its interval, and the gate fails by it.
  * @param alpha 1 minus the confidence level of that interval.
- * @param bounds the bounds by which the gate passes. They lie within that interval.
+ * @param bounds the bounds by which the gate passes. They lie within that interval, unless one state of the host widens them.
  * @param hasEarlierVerdict whether {@code ratio}, {@code bounds} and {@code verdict} come from fewer rounds than the values.
  * @param notes the reasons why a side is invalid, and warnings about missing or uncertain forks.
  */
@@ -116,7 +116,9 @@ public record MetricComparison(
                 source.alpha,
                 source.bounds,
                 test.isPresent() ? source.verdict : Verdict.PENDING,
-                source.ratio.pairs() != ratio.pairs(),
+                source.ratio.pairs() != ratio.pairs()
+                        || source.samples.baseline().size()
+                                != samples.baseline().size(),
                 steadiness,
                 notes);
     }

@@ -1,7 +1,9 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +17,14 @@ record RowPairing(List<RunRow> baseline, List<RunRow> candidate, String warning)
     /** Returns the key of the compared row, or the baseline's key if the row is absent. */
     RowKey key() {
         return (candidate.isEmpty() ? baseline : candidate).get(0).key();
+    }
+
+    /** Returns a copy with another view of the same forks. */
+    RowPairing with(final UnaryOperator<Row> view) {
+        return new RowPairing(
+                baseline.stream().map(row -> row.with(view)).toList(),
+                candidate.stream().map(row -> row.with(view)).toList(),
+                warning);
     }
 
     RowKey baselineKey() {

@@ -3,6 +3,7 @@ package io.fizeau.results.compare;
 import io.fizeau.results.metric.JarMetrics;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.HostStates;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
@@ -84,8 +85,9 @@ public record SequentialStoppingRule(double precision, RunChecks checks) {
 
     /** Returns the rows that need more rounds. A scenario goes on as a whole, so that its values are from the same rounds. */
     public Set<RowKey> unresolvedRows(final RunEvaluation evaluation) {
+        final Set<RowKey> withoutState = HostStates.rowsWithoutState(evaluation.run());
         return decidingComparisons(evaluation)
-                .filter(comparison -> !isResolved(comparison))
+                .filter(comparison -> !isResolved(comparison) || withoutState.contains(comparison.row()))
                 .flatMap(comparison -> evaluation.scenario(comparison.row()).members().stream())
                 .map(ScenarioMember::key)
                 .collect(Collectors.toSet());

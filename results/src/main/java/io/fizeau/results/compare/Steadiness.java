@@ -24,6 +24,9 @@ public record Steadiness(RatioEstimate slowdown, boolean hasOwnDrift, boolean is
 
     private static final double MIN_SLOWDOWN = 1.01;
 
+    /** A load on the host slows both sides, and may take only one of them across the limit of the note. */
+    private static final double MIN_OWN_DRIFT = 1.05;
+
     /** A smaller trend counts if the candidate is slower too, with the evidence that otherwise an equal one needs. */
     private static final double MIN_SLOWDOWN_IF_SLOWER = 1.002;
 
@@ -44,11 +47,14 @@ public record Steadiness(RatioEstimate slowdown, boolean hasOwnDrift, boolean is
      * @param isPaired whether the forks of a round ran together.
      */
     static Steadiness of(final List<ForkResult> baseline, final List<ForkResult> candidate, final boolean isPaired) {
+        final RatioEstimate slowdown = isPaired
+                ? pairedSlowdown(baseline, candidate)
+                : RatioEstimate.unpaired(trends(candidate), trends(baseline));
         return new Steadiness(
-                isPaired
-                        ? pairedSlowdown(baseline, candidate)
-                        : RatioEstimate.unpaired(trends(candidate), trends(baseline)),
-                WarmUpRules.isSlowingDown(candidate) && !WarmUpRules.isSlowingDown(baseline),
+                slowdown,
+                WarmUpRules.isSlowingDown(candidate)
+                        && !WarmUpRules.isSlowingDown(baseline)
+                        && !(slowdown.ratio() < MIN_OWN_DRIFT),
                 lacksSteadyState(baseline) || lacksSteadyState(candidate));
     }
 

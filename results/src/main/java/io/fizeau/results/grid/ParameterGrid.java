@@ -141,7 +141,7 @@ public final class ParameterGrid {
         for (int i = 0; i < group.size(); i++) {
             final ScenarioMember member = group.get(i);
             final List<String> cell = factors.stream().map(levels.get(i)::get).toList();
-            final RowMetric reader = RowMetrics.read(member.row(), lead);
+            final RowMetric reader = RowMetrics.read(member.row().pooled(), lead);
             for (final ForkResult fork : member.row().successfulForks()) {
                 final double value = reader.valueIn(fork);
                 if (value > 0

@@ -1,6 +1,7 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.HostStates;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Slices;
@@ -19,9 +20,6 @@ import java.util.stream.Stream;
  * @param value the row's value, in the unit of its metric; NaN if it is unknown.
  */
 public record CoreToCoreSample(double latencyNs, double value) {
-    /** The factor from which two latencies are different states of the host. */
-    public static final double MIN_STATE_RATIO = 2;
-
     /** No round trip is this much faster than a cache line's, so the host has changed before the probe. */
     private static final double MAX_FRACTION_OF_LATENCY = 1.5;
 
@@ -42,7 +40,7 @@ public record CoreToCoreSample(double latencyNs, double value) {
     public static double fractionOfInterval(final List<CoreToCoreSample> samples) {
         final double usualNs = median(samples.stream().mapToDouble(CoreToCoreSample::latencyNs));
         final double[] nearRates = samples.stream()
-                .filter(sample -> MIN_STATE_RATIO * sample.latencyNs <= usualNs)
+                .filter(sample -> HostStates.MIN_RATIO * sample.latencyNs <= usualNs)
                 .mapToDouble(CoreToCoreSample::value)
                 .toArray();
         return nearRates.length < MIN_NEAR_SAMPLES

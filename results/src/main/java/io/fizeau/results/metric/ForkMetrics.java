@@ -10,6 +10,7 @@ import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -75,11 +76,17 @@ public final class ForkMetrics {
         if (durationsNs.length == 0 || durationsNs.length != fork.iterationCount()) {
             return fork.primary().map(ForkData::mean).orElse(Double.NaN);
         }
+        return score(fork, IntStream.range(0, durationsNs.length).toArray());
+    }
+
+    /** Returns the score of the slices with the given indexes. */
+    static double score(final ForkResult fork, final int[] slices) {
+        final double[] durationsNs = Slices.values(fork, Slices.DURATION);
         final List<Double> scores = fork.primary().orElseThrow().iterations();
         final boolean isRate = Double.isNaN(nsPerUnit(fork));
         double operations = 0;
         double totalNs = 0;
-        for (int i = 0; i < durationsNs.length; i++) {
+        for (final int i : slices) {
             operations += isRate ? durationsNs[i] * scores.get(i) : durationsNs[i] / scores.get(i);
             totalNs += durationsNs[i];
         }

@@ -100,7 +100,7 @@ public final class RowMetrics {
 
     /** Returns the reader of a metric for a row. It yields NaN for a fork without a value. */
     public static RowMetric read(final Row row, final Metric metric) {
-        return new RowMetric(metric, MetricReaders.of(row, metric));
+        return new RowMetric(metric, StateMetric.of(row, metric, MetricReaders.of(row, metric)));
     }
 
     /** Returns the value that tables report for a row: the metric, aggregated over all its successful forks. */

@@ -1,6 +1,9 @@
 package io.fizeau.results.metric;
 
 import io.fizeau.results.run.ForkResult;
+import io.fizeau.results.run.HostStates;
+import io.fizeau.results.run.Slices;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoublePredicate;
 
@@ -16,6 +19,8 @@ public final class WarmUpRules {
     /** The host's speed drifts too, but not in the same direction in most of several forks. */
     private static final int MIN_DRIFTING_FORKS = 4;
 
+    private static final int MIN_SLICES_FOR_TREND = 6;
+
     private WarmUpRules() {}
 
     /**
@@ -26,9 +31,8 @@ public final class WarmUpRules {
     public static boolean isUnsettled(final List<ForkResult> forks) {
         final long unsettledCount =
                 forks.stream().filter(WarmUpRules::isUnsettled).count();
-        final long improvingCount = forks.stream()
-                .filter(fork -> ForkMetrics.secondary(fork, WarmUpMetrics.SPEED_UP) > MAX_DRIFT)
-                .count();
+        final long improvingCount =
+                forks.stream().filter(fork -> speedUp(fork) > MAX_DRIFT).count();
         return (unsettledCount > 0 && 2 * unsettledCount >= forks.size()) || isMost(improvingCount, forks);
     }
 
@@ -40,6 +44,24 @@ public final class WarmUpRules {
     /** Returns whether the rate fell during the measurement of three quarters of the forks. */
     public static boolean isSlowingDown(final List<ForkResult> forks) {
         return isMost(countDrifts(forks, drift -> drift < 1 / MAX_DRIFT), forks);
+    }
+
+    /** A change of the host's state looks like a speed-up, so only the slices of the fork's usual state can show one. */
+    private static double speedUp(final ForkResult fork) {
+        final double reported = ForkMetrics.secondary(fork, WarmUpMetrics.SPEED_UP);
+        final int[] slices = HostStates.usualState(fork)
+                .filter(state -> !state.isOnlyState() && ForkMetrics.secondary(fork, WarmUpMetrics.TIMED_OUT) == 0)
+                .map(state -> state.slices(fork))
+                .orElse(new int[0]);
+        if (slices.length < MIN_SLICES_FOR_TREND
+                || Slices.values(fork, Slices.DURATION).length != fork.iterationCount()
+                || slices[slices.length - 1] >= fork.iterationCount()) {
+            return reported;
+        }
+        final int half = slices.length / 2;
+        final double factor = ForkMetrics.score(fork, Arrays.copyOfRange(slices, half, slices.length))
+                / ForkMetrics.score(fork, Arrays.copyOf(slices, half));
+        return Math.min(reported, Double.isNaN(ForkMetrics.nsPerUnit(fork)) ? factor : 1 / factor);
     }
 
     private static long countDrifts(final List<ForkResult> forks, final DoublePredicate condition) {
@@ -56,7 +78,7 @@ public final class WarmUpRules {
     private static boolean isUnsettled(final ForkResult fork) {
         // Faster code cannot send more than a full link carries. A slow link also prolongs compilation.
         final LinkLoad link = ForkMetrics.linkLoad(fork);
-        final double speedUp = ForkMetrics.secondary(fork, WarmUpMetrics.SPEED_UP);
+        final double speedUp = speedUp(fork);
         if (link.isFull() || (link.isPresent() && speedUp <= MAX_DRIFT)) {
             return false;
         }

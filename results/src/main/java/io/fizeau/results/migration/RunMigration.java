@@ -14,9 +14,15 @@ public final class RunMigration {
     private static final String MANIFEST = "fizeau.manifest/";
     private static final String STORED_SCHEMA = "storedSchema";
 
-    /** The step at index 0 reads version 1. Version 5 only added a form of chart. */
+    /** The step at index 0 reads version 1. Versions 5 and 8 only added a form of chart, and a flag. */
     private static final List<RunStep> STEPS = List.of(
-            new Manifest1(), new Manifest2(), new Manifest3(), manifest -> {}, new Manifest5(), new Manifest6());
+            new Manifest1(),
+            new Manifest2(),
+            new Manifest3(),
+            manifest -> {},
+            new Manifest5(),
+            new Manifest6(),
+            manifest -> {});
 
     private final List<RunStep> steps;
 

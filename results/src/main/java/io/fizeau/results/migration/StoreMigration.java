@@ -28,7 +28,8 @@ public final class StoreMigration {
             new Version(10, SINCE_10, StoreMigration::from10),
             new Version(11, SINCE_10, StoreMigration::from11),
             new Version(12, SINCE_10, tables -> {}),
-            new Version(13, SINCE_10 + " effects", StoreMigration::from13));
+            new Version(13, SINCE_10 + " effects", StoreMigration::from13),
+            new Version(14, SINCE_10 + " effects", tables -> tables.select("*, 'mixed' AS host_state", "metrics")));
 
     private static final Renames WAIT_STRATEGIES = new Renames("""
             ^spinning$ spin

@@ -1,13 +1,19 @@
 package io.fizeau.results.run;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
- * The content of {@code manifest.json}, schema {@value #SCHEMA}. Only the schema is mandatory; an absent field is an
+ * The content of {@code manifest.json}, schema {@value #SCHEMA}, as it is written and read. Only the schema is mandatory; an absent field is an
  * empty string, an empty collection or NaN.
  *
  * @param label the user-defined name of the run.
@@ -38,6 +44,8 @@ import java.util.stream.Collectors;
  * @param impairment the emulated links and the emulation method; {@code none} or empty if there were none.
  * @param comparison the baseline and the variants that the run compares.
  */
+@JsonPropertyOrder("schema")
+@JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE)
 public record Manifest(
         String label,
         boolean complete,
@@ -47,25 +55,30 @@ public record Manifest(
         String preset,
         String topology,
         List<String> commandLine,
-        Map<String, String> build,
+        @JsonSerialize(converter = BuildFields.class) Map<String, String> build,
         Map<String, String> host,
         Map<String, String> jvm,
         RoundCounts rounds,
         List<ManifestTransport> transports,
         List<SkippedTransport> skipped,
-        List<ManifestHost> hosts,
-        Optional<ManifestPath> networkPath,
-        Optional<ProjectCommit> project,
-        List<ManifestScenario> scenarios,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ManifestHost> hosts,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ManifestPath> networkPath,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<ProjectCommit> project,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ManifestScenario> scenarios,
         List<ForkEntry> forks,
-        Optional<StoppingStatus> stopping,
-        Optional<SweepResult> sweep,
-        List<SuiteDescriptor> suites,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<StoppingStatus> stopping,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<SweepResult> sweep,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SuiteDescriptor> suites,
         Map<String, String> server,
         String impairment,
-        ComparisonPlan comparison) {
+        @JsonUnwrapped ComparisonPlan comparison) {
     /** The schema that this release writes. {@code RunMigration} converts the earlier ones. */
-    public static final String SCHEMA = "fizeau.manifest/7";
+    public static final String SCHEMA = "fizeau.manifest/8";
+
+    @JsonProperty
+    String schema() {
+        return SCHEMA;
+    }
 
     /**
      * Returns the commit of a run's or a variant's build, with the suffix {@code -dirty} if the build had local

@@ -10,9 +10,6 @@ import static io.fizeau.results.run.JsonFile.texts;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.suite.DescriptorCatalog;
 import io.fizeau.results.suite.SuiteDescriptor;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,9 +24,6 @@ import tools.jackson.databind.node.MissingNode;
 
 /** Converts {@code manifest.json} to a {@link Manifest}. Tolerates absent fields. */
 final class ManifestReader {
-
-    /** A longer one comes from a damaged file or a wrong clock. */
-    private static final Duration MAX_FORK_DURATION = Duration.ofDays(365);
 
     private ManifestReader() {}
 
@@ -97,7 +91,8 @@ final class ManifestReader {
                 root.path("variants").valueStream().map(ManifestReader::variant).toList(),
                 order,
                 texts(root.path("selectedParams")),
-                checks(root.path("checks")));
+                checks(root.path("checks")),
+                flag(root, "byHostState", false));
     }
 
     private static Optional<ProjectCommit> project(final JsonNode node) {
@@ -251,7 +246,11 @@ final class ManifestReader {
                         integer(bracket, "part", 0)))
                 .toList();
         return Optional.of(new SweepResult(
-                texts(node.path("slo")), number(node, "precision"), integer(node, "repeats", 0), brackets));
+                texts(node.path("slo")),
+                number(node, "fromPerSecond"),
+                number(node, "precision"),
+                integer(node, "repeats", 0),
+                brackets));
     }
 
     private static List<ForkEntry> forks(final JsonNode array) {
@@ -261,13 +260,15 @@ final class ManifestReader {
             entries.add(new ForkEntry(
                     integer(node, "index", entries.size()),
                     integer(node, "round", 0),
+                    integer(node, "orderInRound", 0),
                     text(node, "file"),
                     rowKey(node),
-                    text(node, "status").equals("OK"),
+                    text(node, "status").equals(ForkEntry.OK),
                     text(node, "reason"),
+                    text(node, "startedAt"),
+                    text(node, "endedAt"),
                     report.notes(),
-                    report.findings(),
-                    duration(node)));
+                    report.findings()));
         }
         return List.copyOf(entries);
     }
@@ -279,16 +280,6 @@ final class ManifestReader {
 
     static List<ForkFinding> findings(final JsonNode array) {
         return array.valueStream().map(ManifestReader::finding).toList();
-    }
-
-    private static Optional<Duration> duration(final JsonNode fork) {
-        try {
-            return Optional.of(Duration.between(
-                            Instant.parse(text(fork, "startedAt")), Instant.parse(text(fork, "endedAt"))))
-                    .filter(duration -> !duration.isNegative() && duration.compareTo(MAX_FORK_DURATION) < 0);
-        } catch (final DateTimeParseException e) {
-            return Optional.empty();
-        }
     }
 
     /** Reads an unknown impact as a violation, so that a damaged finding cannot leave its row valid. */

@@ -15,16 +15,34 @@ import java.util.stream.Collectors;
  * @param forks in execution order, including failed ones.
  * @param suite the descriptor of the benchmark; empty for a benchmark of another project.
  * @param path the {@linkplain ManifestPath#spec probed or stated path} between the hosts; empty if there is none.
+ * @param states the states of the host that have enough rounds in its scenario.
+ * @param state the one that its median or rate describes; empty if they come from all data.
  */
-public record Row(RowKey key, List<ForkResult> forks, Optional<SuiteDescriptor> suite, String path) {
+public record Row(
+        RowKey key,
+        List<ForkResult> forks,
+        Optional<SuiteDescriptor> suite,
+        String path,
+        List<HostState> states,
+        Optional<HostState> state) {
     /** Creates a row that ran on one host. */
     public Row(final RowKey key, final List<ForkResult> forks, final Optional<SuiteDescriptor> suite) {
-        this(key, forks, suite, "");
+        this(key, forks, suite, "", List.of(), Optional.empty());
     }
 
-    /** Returns a copy with other forks. */
+    /** Returns a copy with other forks, whose values come from all their data. */
     public Row withForks(final List<ForkResult> otherForks) {
-        return new Row(key, otherForks, suite, path);
+        return new Row(key, otherForks, suite, path, List.of(), Optional.empty());
+    }
+
+    /** Returns a copy whose median or rate describes one of its {@link #states}. */
+    public Row inState(final HostState other) {
+        return new Row(key, forks, suite, path, states, Optional.of(other));
+    }
+
+    /** Returns a copy whose values come from all data. */
+    public Row pooled() {
+        return new Row(key, forks, suite, path, states, Optional.empty());
     }
 
     /** Returns what lies between client and server: the emulated link, or else the real path. */

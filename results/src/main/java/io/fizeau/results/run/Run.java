@@ -47,7 +47,14 @@ public record Run(
                         .toList()))
                 .filter(row -> !row.forks().isEmpty())
                 .toList();
-        return new Run(location, files, manifest, hasManifest, remaining, problems, interventions);
+        return new Run(
+                location,
+                files,
+                manifest,
+                hasManifest,
+                HostStates.assign(remaining, manifest),
+                problems,
+                interventions);
     }
 
     /** Returns a filter for the forks of the first rounds of the last stage that has begun, and for all forks of the earlier stages. */

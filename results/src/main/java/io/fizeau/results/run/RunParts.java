@@ -144,6 +144,7 @@ public final class RunParts {
                 .toList();
         final int completeCount = completeCount();
         final ObjectNode merged = shallowCopy(manifests.get(0));
+        merged.put("byHostState", false); // each part has its own host
         merged.put("complete", completeCount == plannedCount);
         merged.put(
                 "incompleteReason",

@@ -185,18 +185,7 @@ public final class RunReader {
                     RecordedLatencies.of(
                             files, entry, stored.benchmark(), migration, Slices.loggedIntervalCount(result)));
         } catch (final ResultsException e) {
-            final String problem = e.messageRelativeTo(files.location());
-            final ForkEntry failedEntry = new ForkEntry(
-                    entry.index(),
-                    entry.round(),
-                    entry.file(),
-                    entry.key(),
-                    false,
-                    problem,
-                    entry.notes(),
-                    entry.findings(),
-                    entry.duration());
-            return new ForkResult(failedEntry, Optional.empty(), 0);
+            return new ForkResult(entry.failed(e.messageRelativeTo(files.location())), Optional.empty(), 0);
         }
     }
 
@@ -243,13 +232,15 @@ public final class RunReader {
                     final ForkEntry entry = new ForkEntry(
                             index++,
                             0,
+                            0,
                             file.getKey().fileName(),
                             row,
                             true,
                             "",
+                            "",
+                            "",
                             report.notes(),
-                            report.findings(),
-                            Optional.empty());
+                            report.findings());
                     rows.computeIfAbsent(row, key -> new ArrayList<>())
                             .add(new ForkResult(entry, Optional.of(result), forkIndex));
                 }
@@ -286,8 +277,16 @@ public final class RunReader {
 
     private static List<Row> rows(final Map<RowKey, List<ForkResult>> forks, final Manifest manifest) {
         final String path = manifest.networkPath().map(ManifestPath::spec).orElse("");
-        return forks.entrySet().stream()
-                .map(e -> new Row(e.getKey(), e.getValue(), manifest.suite(e.getKey()), path))
-                .toList();
+        return HostStates.assign(
+                forks.entrySet().stream()
+                        .map(e -> new Row(
+                                e.getKey(),
+                                e.getValue(),
+                                manifest.suite(e.getKey()),
+                                path,
+                                List.of(),
+                                Optional.empty()))
+                        .toList(),
+                manifest);
     }
 }

@@ -1,8 +1,13 @@
 package io.fizeau.results.run;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.util.StdConverter;
 
 /**
  * The interval that contains the maximum sustainable rate of one transport.
@@ -12,25 +17,34 @@ import java.util.TreeMap;
  * @param failedPerSecond the lowest rate that failed in all forks and above which no rate was sustained; NaN if there
  *     is none.
  * @param state {@code FOUND}, {@code INCONSISTENT}, {@code NONE_SUSTAINED}, {@code NO_LIMIT} or {@code UNFINISHED}.
- * @param failureReason the reason for the failure at {@code failedPerSecond}.
- * @param isGeneratorLimited whether the load generator or the link emulator caused that failure.
+ * @param reason the reason for the failure at {@code failedPerSecond}.
+ * @param generatorLimited whether the load generator or the link emulator caused that failure.
  * @param part the number of the Slurm part that performed the search; 0 in a run without parts.
  */
 public record SweepBracket(
         Map<String, String> params,
         double sustainedPerSecond,
-        double failedPerSecond,
+        @JsonSerialize(converter = NanAsNull.class) double failedPerSecond,
         String state,
-        String failureReason,
-        boolean isGeneratorLimited,
-        int part) {
+        String reason,
+        boolean generatorLimited,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int part) {
     /** Copies and sorts the parameters, as {@link RowKey} does. */
     public SweepBracket {
         params = Collections.unmodifiableMap(new TreeMap<>(params));
     }
 
     /** Returns whether the search was still running when the manifest was written. */
+    @JsonIgnore
     public boolean isUnfinished() {
         return state.equals("UNFINISHED");
+    }
+
+    /** JSON has no NaN. */
+    static final class NanAsNull extends StdConverter<Double, Optional<Double>> {
+        @Override
+        public Optional<Double> convert(final Double value) {
+            return Optional.of(value).filter(Double::isFinite);
+        }
     }
 }

@@ -164,7 +164,7 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
 
     /** A bias only raises a latency, so it cannot put a met limit in doubt. Host stalls are part of the machine under test. */
     private static SloCheck ofPercentile(final Row row, final String name, final long limitNs) {
-        final RowMetric metric = RowMetrics.read(row, Metrics.percentile(name));
+        final RowMetric metric = RowMetrics.read(row.pooled(), Metrics.percentile(name));
         final List<ForkResult> forks = row.successfulForks();
         final MetricValue value = MetricValue.of(metric, forks);
         // If every message was within the limit, a small sample does not put that in doubt.

@@ -5,6 +5,7 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Diagnosis;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.document.ParsedNumber;
 import io.fizeau.results.grid.Contrast;
@@ -19,6 +20,7 @@ import io.fizeau.results.metric.RowCurves;
 import io.fizeau.results.metric.RowIntervals;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
+import io.fizeau.results.metric.StateMetric;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.report.Chart;
 import io.fizeau.results.report.Palette;
@@ -327,7 +329,10 @@ final class RunRecords {
                 finiteOrNull(score.score()),
                 finiteOrNull(score.error()),
                 textOrNull(value.metric().label()),
-                value.text());
+                value.text(),
+                StateMetric.stateOf(row, value.metric())
+                        .map(state -> NumberFormats.duration(state.latencyNs()))
+                        .orElse("mixed"));
     }
 
     private void addFork(
@@ -417,7 +422,7 @@ final class RunRecords {
                 finiteOrNull(bracket.sustainedPerSecond()),
                 finiteOrNull(bracket.failedPerSecond()),
                 textOrNull(bracket.state()),
-                textOrNull(bracket.failureReason()));
+                textOrNull(bracket.reason()));
     }
 
     static @Nullable String textOrNull(final String textOrNull) {

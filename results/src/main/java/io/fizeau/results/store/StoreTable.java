@@ -34,10 +34,11 @@ public enum StoreTable {
     FINDINGS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
             + " impair VARCHAR, kind VARCHAR, severity VARCHAR, details MAP(VARCHAR,VARCHAR), text VARCHAR"),
     /** One record per row and metric, with the value that the tables print. */
-    METRICS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
-            + " impair VARCHAR, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE, min DOUBLE, max DOUBLE,"
-            + " forks BIGINT, valid BOOLEAN, uncertain BOOLEAN, lower_bound BOOLEAN, within_run_low DOUBLE,"
-            + " within_run_high DOUBLE, jmh_score DOUBLE, jmh_error DOUBLE, label VARCHAR, text VARCHAR"),
+    METRICS(
+            "row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
+                    + " impair VARCHAR, metric VARCHAR, unit VARCHAR, better VARCHAR, value DOUBLE, min DOUBLE, max DOUBLE,"
+                    + " forks BIGINT, valid BOOLEAN, uncertain BOOLEAN, lower_bound BOOLEAN, within_run_low DOUBLE,"
+                    + " within_run_high DOUBLE, jmh_score DOUBLE, jmh_error DOUBLE, label VARCHAR, text VARCHAR, host_state VARCHAR"),
 
     /** One record per row and metric that was compared with the baseline of its run. */
     COMPARISONS("row BIGINT, benchmark VARCHAR, variant VARCHAR, transport VARCHAR, message_bytes BIGINT, rate DOUBLE,"
@@ -79,7 +80,7 @@ public enum StoreTable {
      * The format version of a store. Increment it whenever a column, a stored name or the aggregation of a metric changes, and add a step
      * to {@code StoreMigration}. A store would otherwise mix both formats. The launcher and the Python package have the same version.
      */
-    public static final String SCHEMA = "fizeau.store/14";
+    public static final String SCHEMA = "fizeau.store/15";
 
     private final String definition;
 

@@ -5,8 +5,9 @@ import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.CoreToCoreSample;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.StateMetric;
+import io.fizeau.results.run.HostStates;
 import io.fizeau.results.run.Notes;
-import io.fizeau.results.run.Row;
 import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.stats.Summary;
 import io.fizeau.results.suite.Metric;
@@ -15,27 +16,27 @@ import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.DoubleSummaryStatistics;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.DoublePredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Describes the core-to-core latency of a run, and the rows that changed with it. Immutable. */
 final class CoreToCoreText {
-    /** A rarer state hardly affects a result, and may be an error of the probe. */
-    private static final double MIN_STATE_FRACTION = 0.05;
-
     /** The speed of a shared host varies by less than this between the two groups of slices. */
     private static final double MIN_VALUE_RATIO = 1.25;
 
     /** Such a factor between the states leaves only ordinary noise of a twofold range. */
     private static final double MIN_RANGE_RATIO = 1.6;
+
+    private static final int MAX_NAMES = 4;
 
     private final RunEvaluation evaluation;
 
@@ -52,21 +53,16 @@ final class CoreToCoreText {
                                 .get(0)
                                 .note(Notes.LINK)
                                 .isEmpty())
-                .collect(Collectors.groupingBy(member -> cpus(member.row()), LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        member -> HostStates.cpus(member.row()), LinkedHashMap::new, Collectors.toList()))
                 .values();
-    }
-
-    private static List<String> cpus(final Row row) {
-        return Stream.of(Notes.CPU.client(), Notes.CPU.server())
-                .map(row.successfulForks().get(0)::note)
-                .toList();
     }
 
     /** Returns the latency of each pair of CPUs, or its two states; empty if it was not measured. */
     String latency() {
         final String values = groups.stream()
                 .map(CoreToCoreText::sortedLatenciesNs)
-                .map(latenciesNs -> stateBoundaryNs(latenciesNs).stream()
+                .map(latenciesNs -> HostStates.boundaryNs(latenciesNs).stream()
                         .mapToObj(boundaryNs -> states(latenciesNs, boundaryNs))
                         .findFirst()
                         .orElseGet(() -> NumberFormats.duration(median(latenciesNs, any -> true))))
@@ -92,42 +88,80 @@ final class CoreToCoreText {
         final List<String> lines = new ArrayList<>();
         for (final List<ScenarioMember> members : groups) {
             final double[] latenciesNs = sortedLatenciesNs(members);
-            stateBoundaryNs(latenciesNs).ifPresent(boundaryNs -> {
+            HostStates.boundaryNs(latenciesNs).ifPresent(boundaryNs -> {
                 final String states =
                         "core-to-core latencies, " + NumberFormats.duration(median(latenciesNs, ns -> ns <= boundaryNs))
                                 + " and " + NumberFormats.duration(median(latenciesNs, ns -> ns > boundaryNs));
-                final DoubleSummaryStatistics factors = members.stream()
-                        .mapToDouble(member -> slowdown(member, boundaryNs))
-                        .filter(factor -> factor >= MIN_VALUE_RATIO)
-                        .summaryStatistics();
+                final List<ScenarioMember> affected = members.stream()
+                        .filter(member -> difference(member, boundaryNs) >= MIN_VALUE_RATIO)
+                        .toList();
                 if (hasRowInOneState(members, boundaryNs)) {
                     lines.add("Some rows met only one of two " + states + ": add rounds.");
-                } else if (factors.getCount() > 0) {
+                } else if (!affected.isEmpty()) {
                     lines.add(String.format(
                             Locale.ROOT,
-                            "The host had two %s, which change %s by up to %.1fx.",
+                            "The host had two %s, which change %s by up to %.1fx. %s",
                             states,
-                            NumberFormats.pluralize(factors.getCount(), "row"),
-                            factors.getMax()));
+                            names(affected),
+                            affected.stream()
+                                    .mapToDouble(member -> difference(member, boundaryNs))
+                                    .max()
+                                    .orElseThrow(),
+                            describedStates(members, boundaryNs)));
                 }
             });
         }
         return lines;
     }
 
+    private static String names(final List<ScenarioMember> members) {
+        final List<String> names =
+                members.stream().map(ScenarioMember::name).distinct().sorted().toList();
+        return names.size() > MAX_NAMES ? NumberFormats.pluralize(members.size(), "row") : String.join(", ", names);
+    }
+
+    /** Returns a sentence about the states that the medians and rates describe. It names the scenarios that are exceptions. */
+    private String describedStates(final List<ScenarioMember> members, final double boundaryNs) {
+        final List<Map.Entry<String, Set<String>>> titlesByState = members.stream()
+                .collect(Collectors.groupingBy(
+                        member -> describedState(member, boundaryNs),
+                        LinkedHashMap::new,
+                        Collectors.mapping(
+                                member -> evaluation.scenario(member.key()).fullTitle(),
+                                Collectors.<String, Set<String>>toCollection(LinkedHashSet::new))))
+                .entrySet()
+                .stream()
+                .sorted(Comparator.comparingInt(entry -> -entry.getValue().size()))
+                .toList();
+        return "Medians and rates describe " + titlesByState.getFirst().getKey()
+                + titlesByState.stream()
+                        .skip(1)
+                        .map(entry -> ", or " + entry.getKey() + " in " + String.join("; ", entry.getValue()))
+                        .collect(Collectors.joining())
+                + '.';
+    }
+
+    private String describedState(final ScenarioMember member, final double boundaryNs) {
+        return StateMetric.stateOf(member.row(), metric(member))
+                .filter(_ -> !evaluation.checks().failOnRegression())
+                .map(state -> state.latencyNs() > boundaryNs ? "the slower" : "the faster")
+                .orElse("both");
+    }
+
     /** Returns whether the two states account for forks that differ twofold. */
     boolean explainsRange(final ScenarioMember member) {
         return groups.stream()
                 .filter(members -> members.contains(member))
-                .flatMapToDouble(members -> stateBoundaryNs(sortedLatenciesNs(members)).stream())
-                .anyMatch(boundaryNs -> slowdown(member, boundaryNs) >= MIN_RANGE_RATIO);
+                .flatMapToDouble(members -> HostStates.boundaryNs(sortedLatenciesNs(members)).stream())
+                .anyMatch(boundaryNs -> difference(member, boundaryNs) >= MIN_RANGE_RATIO);
     }
 
     /** Returns whether a row has missed a state that another row of its scenario has met. */
     private boolean hasRowInOneState(final List<ScenarioMember> members, final double boundaryNs) {
         // The rows of a screening have no ratio, and their model counts the states as noise.
         return members.stream()
-                .filter(member -> !TuningStage.SCREENING.includes(member.key().params()))
+                .filter(member -> !TuningStage.SCREENING.includes(member.key().params())
+                        && member.row().state().isEmpty())
                 .collect(Collectors.groupingBy(
                         member -> evaluation.scenario(member.key()).key(),
                         Collectors.mapping(
@@ -142,7 +176,7 @@ final class CoreToCoreText {
 
     private Optional<String> change(final List<ScenarioMember> members) {
         final double[] latenciesNs = sortedLatenciesNs(members);
-        final OptionalDouble boundary = stateBoundaryNs(latenciesNs);
+        final OptionalDouble boundary = HostStates.boundaryNs(latenciesNs);
         if (boundary.isEmpty()) {
             return Optional.empty();
         }
@@ -163,7 +197,8 @@ final class CoreToCoreText {
                 + (hasRowInOneState ? "Some rows met only one state, which can decide a ratio: add rounds. " : "")
                 + (valuesByScenario.isEmpty()
                         ? hasRowInOneState ? "" : "No row differs by a quarter between these states."
-                        : "The tables mix both states. These rows differ by a quarter or more, from the first to the second. "
+                        : describedStates(members, boundaryNs)
+                                + " These rows differ by a quarter or more, from the first to the second. "
                                 + valuesByScenario.entrySet().stream()
                                         .map(scenario ->
                                                 scenario.getKey() + ": " + String.join(", ", scenario.getValue()) + '.')
@@ -174,16 +209,16 @@ final class CoreToCoreText {
         final double near = medianValue(member, ns -> ns <= boundaryNs);
         final double far = medianValue(member, ns -> ns > boundaryNs);
         final Metric metric = metric(member);
-        return slowdown(member, boundaryNs) >= MIN_VALUE_RATIO
+        return difference(member, boundaryNs) >= MIN_VALUE_RATIO
                 ? Optional.of(member.name() + ' ' + MetricValue.of(metric, near).text() + " to "
                         + MetricValue.of(metric, far).text())
                 : Optional.empty();
     }
 
-    /** Returns by what factor a row is slower in the far state; NaN unless it has met both. */
-    private static double slowdown(final ScenarioMember member, final double boundaryNs) {
+    /** Returns by what factor a row differs between the states; NaN unless it has met both. */
+    private static double difference(final ScenarioMember member, final double boundaryNs) {
         final double ratio = medianValue(member, ns -> ns > boundaryNs) / medianValue(member, ns -> ns <= boundaryNs);
-        return metric(member).equals(Metrics.P50) ? ratio : 1 / ratio;
+        return Math.max(ratio, 1 / ratio);
     }
 
     private static double medianValue(final ScenarioMember member, final DoublePredicate isInState) {
@@ -192,17 +227,6 @@ final class CoreToCoreText {
                         .mapToDouble(CoreToCoreSample::value)
                         .toArray())
                 .median();
-    }
-
-    /** Returns the latency that separates two states; empty if there was only one. */
-    private static OptionalDouble stateBoundaryNs(final double[] sortedNs) {
-        final int rareCount = (int) (MIN_STATE_FRACTION * sortedNs.length);
-        final double boundaryNs = Math.sqrt(sortedNs[rareCount] * sortedNs[sortedNs.length - 1 - rareCount]);
-        return sortedNs[sortedNs.length - 1 - rareCount] >= CoreToCoreSample.MIN_STATE_RATIO * sortedNs[rareCount]
-                        && median(sortedNs, ns -> ns > boundaryNs)
-                                >= CoreToCoreSample.MIN_STATE_RATIO * median(sortedNs, ns -> ns <= boundaryNs)
-                ? OptionalDouble.of(boundaryNs)
-                : OptionalDouble.empty();
     }
 
     private static double median(final double[] values, final DoublePredicate isIncluded) {

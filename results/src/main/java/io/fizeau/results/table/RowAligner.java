@@ -265,7 +265,9 @@ final class RowAligner {
         return new Cell(
                 source.run(),
                 Optional.of(member),
-                isPaired ? run.value(member, metric) : RowMetrics.value(member.row(), metric),
+                isPaired
+                        ? run.value(member, metric)
+                        : RowMetrics.value(member.row().pooled(), metric),
                 run.validity(member),
                 run.comparison(member, metric).filter(comparison -> isPaired),
                 member.baseline()

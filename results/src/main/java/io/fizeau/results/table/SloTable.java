@@ -189,7 +189,7 @@ public final class SloTable implements CommandOutput {
             for (final CheckedRow row : rows) {
                 final List<String> cells = new ArrayList<>(List.of(row.member.name()));
                 for (final SloLimit limit : limits) {
-                    final MetricValue value = evaluation.value(row.member, limit.metric());
+                    final MetricValue value = value(row.member, limit);
                     cells.addAll(List.of(value.text(), value.rangeText()));
                 }
                 cells.addAll(List.of(row.check.verdict().label(), row.check.reason()));
@@ -258,8 +258,15 @@ public final class SloTable implements CommandOutput {
         return new CsvRecords(CSV_HEADER, records);
     }
 
+    /** A limit applies in every state of the host. */
+    private MetricValue value(final ScenarioMember member, final SloLimit limit) {
+        return member.row().state().isPresent()
+                ? RowMetrics.value(member.row().pooled(), limit.metric())
+                : evaluation.value(member, limit.metric());
+    }
+
     private Fields record(final Scenario scenario, final CheckedRow row, final SloLimit limit) {
-        final MetricValue value = evaluation.value(row.member, limit.metric());
+        final MetricValue value = value(row.member, limit);
         return new Fields()
                 .with("label", evaluation.run().manifest().label())
                 .with("suite", scenario.suite().label())

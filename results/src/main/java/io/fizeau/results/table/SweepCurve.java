@@ -95,7 +95,7 @@ public record SweepCurve(
         final SweepBracket bracket = bracket();
         return bracket.state().equals("FOUND")
                 && bracket.sustainedPerSecond() == maxSustainedPerSecond()
-                && !bracket.isGeneratorLimited()
+                && !bracket.generatorLimited()
                 && !partsDisagree();
     }
 

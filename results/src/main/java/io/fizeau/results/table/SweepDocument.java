@@ -208,9 +208,9 @@ final class SweepDocument {
                             : "; " + NumberFormats.rate(bracket.failedPerSecond()) + "/s failed in all");
         }
         final boolean hasFailedConfirmation = curve.hasConfirmationAt(bracket.failedPerSecond());
-        final String failureNote = bracket.failureReason().isEmpty()
+        final String failureNote = bracket.reason().isEmpty()
                 ? ""
-                : (hasFailedConfirmation ? " (" : " (last fork: ") + bracket.failureReason() + ')';
+                : (hasFailedConfirmation ? " (" : " (last fork: ") + bracket.reason() + ')';
         final String failureText = NumberFormats.rate(bracket.failedPerSecond())
                 + (hasFailedConfirmation ? "/s failed its confirmation" : "/s failed in all")
                 + failureNote;
@@ -245,7 +245,7 @@ final class SweepDocument {
                                 ? ""
                                 : ", " + NumberFormats.rate(bracket.failedPerSecond()) + "/s failed");
         };
-        return text + (bracket.isGeneratorLimited() ? "; the harness is the bottleneck" : "");
+        return text + (bracket.generatorLimited() ? "; the harness is the bottleneck" : "");
     }
 
     private String legend() {

@@ -110,7 +110,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                                         .with("sustainedPerSecond", bracket.sustainedPerSecond())
                                         .with("failedPerSecond", bracket.failedPerSecond())
                                         .with("state", bracket.state())
-                                        .with("generatorLimited", bracket.isGeneratorLimited()))
+                                        .with("generatorLimited", bracket.generatorLimited()))
                                 .toList())
                 .with(
                         "points",

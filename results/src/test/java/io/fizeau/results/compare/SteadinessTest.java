@@ -54,6 +54,23 @@ class SteadinessTest {
         assertThat(gate(run).outcome()).isEqualTo(expected);
     }
 
+    @Test
+    void shouldFindNoLeakIfALoadTakesOnlyTheCandidateAcrossTheLimit() {
+        RunFolderBuilder run = newRun();
+        double[] drifts = {0.92, 0.90, 0.92, 0.88};
+        double[] candidateDrifts = {0.90, 0.905, 0.905, 0.90};
+        for (int round = 0; round < Verdict.MIN_ROUNDS; round++) {
+            fork(run, round, "base", List.of(noisy(1)), warmUp(drifts[round], 0));
+            fork(run, round, "candidate", List.of(noisy(1)), warmUp(candidateDrifts[round], 0));
+        }
+
+        assertThat(RunEvaluation.of(RunReader.read(run.write()))
+                        .comparisons()
+                        .getFirst()
+                        .leaks())
+                .isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource({"0, PASSED", "0.01, UNDECIDED", "-0.01, PASSED"})
     void shouldTakeTheTrendFromTheIterationsIfNoneIsRecorded(double step, GateOutcome expected) {

@@ -53,7 +53,7 @@ class CsvExportTest {
         assertThat(header(out, "metrics"))
                 .isEqualTo(
                         "run,row,benchmark,variant,transport,message_bytes,rate,impair,metric,unit,better,value,min,max,forks,"
-                                + "valid,uncertain,lower_bound,within_run_low,within_run_high,jmh_score,jmh_error,label,text");
+                                + "valid,uncertain,lower_bound,within_run_low,within_run_high,jmh_score,jmh_error,label,text,host_state");
         assertThat(header(out, "forks"))
                 .isEqualTo(
                         "run,row,benchmark,variant,transport,message_bytes,rate,impair,fork,round,metric,unit,better,value,valid,"

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Creates small runs and their expected table records. */
-final class StoreFixture {
+public final class StoreFixture {
     private StoreFixture() {}
 
     /**
@@ -50,7 +50,7 @@ final class StoreFixture {
     }
 
     /** Returns the expected records of the runs, by table. */
-    static Map<StoreTable, List<List<Object>>> records(final Path... folders) {
+    public static Map<StoreTable, List<List<Object>>> records(final Path... folders) {
         final Map<StoreTable, List<List<Object>>> records = new EnumMap<>(StoreTable.class);
         for (final StoreTable table : StoreTable.values()) {
             records.put(table, new ArrayList<>());

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,28 +27,21 @@ public record JvmCommand(String java, String classPath, String plugins, List<Str
     public static final String ADD_OPENS = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";
 
     /**
-     * The property that marks the end of the user's JVM options. The runner appends it, and JMH then appends the
-     * options of its profilers.
-     */
-    private static final String END_OF_USER_OPTIONS = "-Dfizeau.notes=";
-
-    /**
      * Options that apply to one process only: those set by JMH or the launcher, and those that claim a port or an
      * output file.
      */
-    private static final Pattern PER_PROCESS_OPTIONS = Pattern.compile(
-            "-Dfizeau\\.(notes|warmUpLimitMs|windowOffsetMs|round|heartbeat|path|serverShm|plugins|home|terminal|columns)=.*|-Djmh\\..*"
+    private static final Pattern PER_PROCESS_OPTIONS =
+            Pattern.compile("-Dfizeau\\.(heartbeat|plugins|home|terminal|columns)=.*|-Djmh\\..*"
                     + "|-DcompilerBlackholesEnabled=.*|-XX:(CompileCommandFile|ArchiveClassesAtExit|LogFile)=.*"
                     + "|-XX:\\+(LogCompilation|PrintAssembly)|-agentlib:jdwp.*|-Xrunjdwp.*"
                     + "|-(agentpath:|XX:StartFlightRecording).*file(name)?=(?!.*%p).*");
 
     /**
-     * Options that the runner adds for the processes of one host: network emulation, ports, time slices, workload files, the
+     * Options that the runner adds for the processes of one host, besides each {@link HarnessProperty}: the
      * CDS archive, and the logs of GC pauses and of replaced libraries.
      */
-    private static final Pattern PER_HOST_OPTIONS = Pattern.compile(
-            "-Dfizeau\\.(link|ports|slices|replay|payload)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds\\*=off"
-                    + "|-Xlog:gc,gc\\+phases,safepoint:file=.*%p\\.gc\":.*|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
+    private static final Pattern PER_HOST_OPTIONS = Pattern.compile("-XX:SharedArchiveFile=.*|-Xlog:cds\\*=off"
+            + "|-Xlog:gc,gc\\+phases,safepoint:file=.*%p\\.gc\":.*|-Xlog:class\\+load=.*:file=.*%p\\.classes:.*");
 
     /** Copies the options. */
     public JvmCommand {
@@ -74,11 +68,14 @@ public record JvmCommand(String java, String classPath, String plugins, List<Str
         final List<String> sharedOptions = new ArrayList<>();
         boolean isUserOption = true;
         for (final String argument : arguments) {
-            isUserOption &= !argument.startsWith(END_OF_USER_OPTIONS);
+            final Optional<HarnessProperty> property = HarnessProperty.of(argument);
+            // JMH appends the options of its profilers after those of the runner.
+            isUserOption &= !property.equals(Optional.of(HarnessProperty.NOTES));
             final boolean isShared = isUserOption
                     || argument.startsWith("-Dfizeau.")
                     || PER_HOST_OPTIONS.matcher(argument).matches();
-            if (isShared && !PER_PROCESS_OPTIONS.matcher(argument).matches()) {
+            if (property.map(HarnessProperty::isInherited)
+                    .orElse(isShared && !PER_PROCESS_OPTIONS.matcher(argument).matches())) {
                 sharedOptions.add(argument);
             }
         }
@@ -109,6 +106,7 @@ public record JvmCommand(String java, String classPath, String plugins, List<Str
                 plugins,
                 options.stream()
                         .filter(PER_HOST_OPTIONS.asMatchPredicate().negate())
+                        .filter(option -> HarnessProperty.of(option).isEmpty())
                         .toList());
     }
 

@@ -8,11 +8,13 @@ import org.openjdk.jmh.runner.options.TimeValue;
 public final class IterationFields {
     private IterationFields() {}
 
-    static void setCount(final IterationParams iterations, final int count) {
+    /** Sets the number of iterations. */
+    public static void setCount(final IterationParams iterations, final int count) {
         set(iterations, "count", count);
     }
 
-    static void setTimeNs(final IterationParams iterations, final long timeNs) {
+    /** Sets the time of the iterations that have not begun. */
+    public static void setTimeNs(final IterationParams iterations, final long timeNs) {
         set(iterations, "timeValue", TimeValue.nanoseconds(timeNs));
     }
 

@@ -191,6 +191,7 @@ public final class LatencyProfiler implements InternalProfiler {
     private HistogramLogs nextLogs(final BenchmarkParams params, final Path logDirectory) {
         final int part =
                 loggedCount++ * prefixes.size() / params.getMeasurement().getCount();
+        logsByPrefix.keySet().retainAll(List.of(prefixes.get(part))); // the earlier parts are finished
         return logsByPrefix.computeIfAbsent(
                 prefixes.get(part),
                 prefix -> new HistogramLogs(logDirectory, filePrefix(prefix, params), describe(params)));

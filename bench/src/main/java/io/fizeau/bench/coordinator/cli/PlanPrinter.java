@@ -62,6 +62,7 @@ import io.fizeau.bench.fork.fixture.PathSyntax;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
@@ -313,7 +314,9 @@ final class PlanPrinter implements RunListener {
             final Function<PlannedRow, String> suite = row -> plan.rows() instanceof JarPlan
                     ? ""
                     : Suites.forPlanning(row.benchmark()).label();
-            println("Note: --time-limit cannot be met, because a verdict needs " + schedule.rounds() + " rounds: "
+            println("Note: --time-limit cannot be met, because "
+                    + (schedule.rounds() > Verdict.MIN_ROUNDS ? "@Fork asks for " : "a verdict needs ")
+                    + schedule.rounds() + " rounds: "
                     + schedule.rows().stream()
                             .map(suite)
                             .distinct()

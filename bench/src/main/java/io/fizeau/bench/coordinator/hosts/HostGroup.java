@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.hosts;
 
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.LaunchSettings;
 import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.coordinator.runfolder.RemoteManifest;
@@ -16,6 +15,7 @@ import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.transports.keys.KeyDirectoryGenerator;
 import io.fizeau.transports.link.Blackout;
+import io.fizeau.transports.link.HarnessProperty;
 import io.fizeau.transports.link.HeartbeatInputStream;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
@@ -352,8 +352,7 @@ final class HostGroup implements ClientFiles, AutoCloseable {
         final List<String> launcherArguments =
                 new ArrayList<>(List.of(MEASURED_JAVA, "-D" + HeartbeatInputStream.PROPERTY + "=true"));
         request.payloadFile()
-                .ifPresent(file -> launcherArguments.add(
-                        "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + path(target.host(), file)));
+                .ifPresent(file -> launcherArguments.add(HarnessProperty.PAYLOAD.option(path(target.host(), file))));
         launcherArguments.addAll(AllowedPorts.jvmOptions(request.ports()));
         launcherArguments.add(SafepointLog.jvmOption(Path.of(target.host().workDirectory())));
         launcherArguments.addAll(jvm.arguments());

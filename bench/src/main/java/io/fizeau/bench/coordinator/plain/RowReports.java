@@ -1,7 +1,6 @@
 package io.fizeau.bench.coordinator.plain;
 
 import io.fizeau.bench.common.pin.CoreToCoreLatency;
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.coordinator.plan.TransportRows;
 import io.fizeau.bench.coordinator.runner.ForkRunner;
@@ -13,6 +12,7 @@ import io.fizeau.results.file.ScratchDirectory;
 import io.fizeau.results.run.DeclaredServerOptions;
 import io.fizeau.results.run.PlannedTimes;
 import io.fizeau.results.run.ReportedFork;
+import io.fizeau.transports.link.HarnessProperty;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class RowReports implements ForkHooks, AutoCloseable {
     static RowReports open(final Optional<RunLink> link, final PlannedTimes times) throws IOException {
         final RowReports reports = new RowReports(link, times);
         ForkHooksProfiler.install(reports);
-        System.setProperty(BenchProperties.NOTES_PROPERTY, reports.file().toString()); // for -f 0
+        System.setProperty(HarnessProperty.NOTES.key(), reports.file().toString()); // for -f 0
         return reports;
     }
 
@@ -54,7 +54,7 @@ final class RowReports implements ForkHooks, AutoCloseable {
     public List<String> jvmOptions(final BenchmarkParams params) {
         final List<String> options = new ArrayList<>(ForkRunner.SHORT_SHUTDOWN);
         link.ifPresent(used -> options.addAll(used.jvmArguments(row(params))));
-        options.add("-D" + BenchProperties.NOTES_PROPERTY + '=' + file());
+        options.add(HarnessProperty.NOTES.option(file()));
         return options;
     }
 
@@ -97,7 +97,7 @@ final class RowReports implements ForkHooks, AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        System.clearProperty(BenchProperties.NOTES_PROPERTY);
+        System.clearProperty(HarnessProperty.NOTES.key());
         ForkHooksProfiler.install(null);
         ScratchDirectory.delete(directory);
     }

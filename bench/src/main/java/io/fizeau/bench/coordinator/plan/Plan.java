@@ -3,6 +3,7 @@ package io.fizeau.bench.coordinator.plan;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TIME_LIMIT;
 
@@ -10,13 +11,18 @@ import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
 import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.experiment.Presets;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.engine.SequentialStop;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.compare.SequentialStoppingRule;
+import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.run.HostStates;
 import io.fizeau.results.run.JarRows;
+import io.fizeau.results.run.RowKey;
+import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.SkippedTransport;
 import java.time.Duration;
@@ -40,22 +46,35 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
 
     /**
      * Returns the rows and their order. A sweep has no planned rounds, because their number depends on its results. The suites of a
-     * preset's own table are separate answers, so a sequential run finishes each before the next starts.
+     * preset's own table are separate answers, so the default run and a sequential one finish each before the next starts.
      */
     public Schedule schedule() {
         final Schedule schedule = rows.schedule();
         if (isSweep()) {
             return schedule.withRounds(0);
         }
-        if (policy.timeLimit().isEmpty()) {
-            return schedule;
-        }
-        if (experiment.jar().isPresent() || seeksChangeOrPrecision()) {
-            return schedule.sequential();
+        final Schedule stopping = policy.timeLimit().isPresent() ? schedule.sequential() : schedule;
+        if (experiment.jar().isPresent()
+                || seeksChangeOrPrecision()
+                || rows.tuning().isPresent()
+                || (policy.timeLimit().isEmpty() && !experiment.preset().name().equals(Presets.OVERVIEW))) {
+            return stopping;
         }
         final List<String> suites =
                 schedule.scenarios().stream().map(Plan::suite).distinct().toList();
-        return schedule.sequential().inStages(scenario -> suites.indexOf(suite(scenario)));
+        return stopping.inStages(scenario -> suites.indexOf(suite(scenario)));
+    }
+
+    /** Returns whether sliced medians and rates describe one state of the host. The model of a tuning counts the states as noise. */
+    public boolean isByHostState() {
+        return experiment.kind() == ExperimentKind.SUITES && rows.tuning().isEmpty() && !rows.sendsRequests();
+    }
+
+    /** Returns the rows that get another round for that. None does if the user has fixed the rounds, or they are too few for a verdict. */
+    public Set<RowKey> rowsWithoutHostState(final Run run) {
+        final boolean isFixed =
+                experiment.has(ROUNDS) || experiment.perSuite().stream().anyMatch(suite -> suite.rounds() > 0);
+        return isFixed || rows.schedule().rounds() < Verdict.MIN_ROUNDS ? Set.of() : HostStates.rowsWithoutState(run);
     }
 
     private static String suite(final PlannedScenario scenario) {

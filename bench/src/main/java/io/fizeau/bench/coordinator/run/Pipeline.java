@@ -209,7 +209,7 @@ public final class Pipeline {
                 final var launchers = testbed.launchers(folder, progress);
                 final Function<Schedule, RunOutcome> engine =
                         schedule -> new Engine(schedule, launchers, recorder, progress, shutdown::isRequested)
-                                .run(plan.newSequentialStop());
+                                .run(plan.newSequentialStop(), plan::rowsWithoutHostState);
                 outcome = plan.rows()
                         .tuning()
                         .map(tuning -> tune(tuning, engine, recorder, progress))

@@ -1,21 +1,21 @@
 package io.fizeau.bench.coordinator.runfolder;
 
 import io.fizeau.bench.agent.SliceSum;
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.ClassLoadLog;
-import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.common.stall.SafepointLog;
 import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.jmh.EventLoopExecutor;
 import io.fizeau.core.registry.PluginLoader;
 import io.fizeau.results.run.Slices;
+import io.fizeau.transports.link.HarnessProperty;
 import io.fizeau.transports.link.NamedJava;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +28,7 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
+import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.options.TimeValue;
 import tools.jackson.core.JsonGenerator;
@@ -111,6 +112,19 @@ public final class JmhJson {
         final List<IterationResult> iterations =
                 List.copyOf(fork.getIterationResults()).subList(part * count, (part + 1) * count);
         return new RunResult(params, List.of(new BenchmarkResult(params, iterations, fork.getMetadata())));
+    }
+
+    /** Returns an iteration of the given time as the result of a fork with other values of its parameters. */
+    public static RunResult ofIteration(
+            final IterationResult iteration, final TimeValue time, final Map<String, String> values) {
+        final Map<String, String> changedParams = new HashMap<>(values);
+        changedParams.keySet().retainAll(iteration.getBenchmarkParams().getParamsKeys());
+        final BenchmarkParams params = copyWith(
+                iteration.getBenchmarkParams(),
+                1,
+                new IterationParams(IterationType.MEASUREMENT, 1, time, 1),
+                changedParams);
+        return new RunResult(params, List.of(new BenchmarkResult(params, List.of(iteration))));
     }
 
     /**
@@ -213,14 +227,7 @@ public final class JmhJson {
     /** Removes the options that configure the harness and do not affect the measurement. */
     private static List<String> withoutHarnessOptions(final Collection<String> jvmArgs) {
         return jvmArgs.stream()
-                .filter(argument -> !argument.startsWith("-D" + BenchProperties.NOTES_PROPERTY + '=')
-                        && !argument.startsWith("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '=')
-                        && !argument.startsWith("-D" + SliceSettings.PROPERTY + '=')
-                        && !argument.startsWith("-D" + BenchProperties.REPLAY_PROPERTY + '=')
-                        && !argument.startsWith("-D" + BenchProperties.PAYLOAD_PROPERTY + '=')
-                        && !argument.startsWith("-D" + BenchProperties.WINDOW_OFFSET_MS_PROPERTY + '=')
-                        && !argument.startsWith("-D" + BenchProperties.ROUND_PROPERTY + '=')
-                        && !argument.startsWith("-D" + BenchProperties.SECRETS_PROPERTY + '=')
+                .filter(argument -> HarnessProperty.of(argument).isEmpty()
                         && !argument.startsWith(LINK_RESET_OPTION)
                         && !argument.startsWith(SHUTDOWN_OPTION)
                         && !argument.startsWith(EventLoopExecutor.OPTION_PREFIX)

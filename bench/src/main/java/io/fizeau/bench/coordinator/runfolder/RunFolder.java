@@ -5,6 +5,7 @@ import io.fizeau.bench.protocol.AtomicFile;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.Json;
 import io.fizeau.results.run.Intervention;
+import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -254,7 +255,7 @@ public final class RunFolder {
     }
 
     /** Writes the current state of the manifest. */
-    public void writeManifest(final RunManifest manifest) {
+    public void writeManifest(final Manifest manifest) {
         writeObject("manifest.json", manifest);
     }
 

@@ -8,6 +8,8 @@ import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.RunWriter;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.results.run.ComparisonPlan;
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.JvmDescription;
@@ -17,12 +19,12 @@ import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.RoundCounts;
-import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.run.StoppingState;
 import io.fizeau.results.run.StoppingStatus;
+import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -59,8 +61,7 @@ public final class RunRecorder implements RunWriter {
     private final Map<PlannedRow, Map<Integer, BenchmarkResult>> results = new LinkedHashMap<>();
 
     private final List<PlannedScenario> scenarios = new ArrayList<>();
-    private final Map<PlannedRow, Integer> stageByRow = new HashMap<>();
-    private final List<ManifestForkEntry> forks = new ArrayList<>();
+    private final List<ForkEntry> forks = new ArrayList<>();
     private final List<SkippedTransport> skipped = new ArrayList<>();
     /** The metadata of each distinct JVM of the forks, by variant and {@link ForkJvm#identity}. */
     private final Map<String, Map<List<String>, Map<String, String>>> clientJvms = new HashMap<>();
@@ -68,6 +69,7 @@ public final class RunRecorder implements RunWriter {
     /** The metadata of one server of each variant, because only the first is queried. A server's own manifest replaces the query. */
     private final Map<String, Map<String, String>> serverJvmByVariant = new HashMap<>();
 
+    private boolean byHostState; // set by of
     private int forkCount; // includes the dropped forks
     private int stage; // of the last fork
     private int plannedRounds;
@@ -75,7 +77,7 @@ public final class RunRecorder implements RunWriter {
     private int maxFinishedRounds;
     private @Nullable StoppingStatus stoppingStatus;
     private String writeError = ""; // Set by tryWrite.
-    private @Nullable SweepEntry sweep; // Set by the run's thread.
+    private @Nullable SweepResult sweep; // Set by the run's thread.
 
     /**
      * Creates a recorder, and writes the initial manifest.
@@ -113,6 +115,7 @@ public final class RunRecorder implements RunWriter {
     public static RunRecorder of(final RunFolder folder, final Plan plan, final RunMetadata metadata) {
         final RunRecorder recorder = new RunRecorder(
                 folder, plan.schedule(), plan.rows().baseline(), plan.selectedParams(), plan.skipped(), metadata);
+        recorder.byHostState = plan.isByHostState();
         if (!plan.host().serverManifest().isEmpty()) {
             final Map<String, String> jvm = RemoteManifest.jdk(plan.host().serverManifest());
             plan.schedule().rows().forEach(row -> recorder.serverJvmByVariant.put(row.variant(), jvm));
@@ -147,7 +150,6 @@ public final class RunRecorder implements RunWriter {
     @Override
     public void onScenarios(final List<PlannedScenario> next) {
         scenarios.addAll(next);
-        next.forEach(scenario -> scenario.rows().forEach(row -> stageByRow.put(row, scenario.stage())));
         tryWrite(this::writeInterimManifest);
     }
 
@@ -177,9 +179,11 @@ public final class RunRecorder implements RunWriter {
     @Override
     public void add(final PlannedRow row, final int round, final int orderInRound, final ForkOutcome outcome) {
         final int index = forkCount++;
-        if (stageByRow.getOrDefault(row, stage) != stage) {
-            stage = stageByRow.getOrDefault(row, stage);
-            finishedRounds = 0;
+        for (final PlannedScenario scenario : scenarios) {
+            if (scenario.stage() != stage && scenario.rows().contains(row)) {
+                stage = scenario.stage();
+                finishedRounds = 0;
+            }
         }
         final RunResult result = outcome.result();
         final Map<Note, String> notes = new LinkedHashMap<>(outcome.notes());
@@ -195,14 +199,13 @@ public final class RunRecorder implements RunWriter {
         if (!outcome.serverMetadata().isEmpty()) {
             serverJvmByVariant.putIfAbsent(row.variant(), outcome.serverMetadata());
         }
-        forks.add(new ManifestForkEntry(
+        forks.add(new ForkEntry(
                 index,
                 round,
                 orderInRound,
                 isStored ? RunFolder.forkFile(index) : "",
-                row.benchmark(),
-                row.params(),
-                isStored ? "OK" : "FAILED",
+                row.key(),
+                isStored,
                 outcome.isOk() && !isStored ? "its results are lost: " + writeError : outcome.reason(),
                 outcome.startedAt().toString(),
                 outcome.endedAt().toString(),
@@ -248,7 +251,7 @@ public final class RunRecorder implements RunWriter {
     }
 
     /** Records the current state of a sweep, and what it has concluded from the last fork, if there is one. */
-    public void onSweep(final SweepEntry state, final Map<Note, String> notesOfLastFork) {
+    public void onSweep(final SweepResult state, final Map<Note, String> notesOfLastFork) {
         sweep = state;
         if (!notesOfLastFork.isEmpty()) {
             forks.get(forks.size() - 1).notes().putAll(notesOfLastFork);
@@ -310,9 +313,7 @@ public final class RunRecorder implements RunWriter {
                 scenario.rounds(),
                 scenario.method(),
                 scenario.reason(),
-                scenario.rows().stream()
-                        .map(row -> new RowKey(row.benchmark(), row.params()))
-                        .toList());
+                scenario.rows().stream().map(PlannedRow::key).toList());
     }
 
     private void writeInterimManifest() {
@@ -322,8 +323,8 @@ public final class RunRecorder implements RunWriter {
     private void writeManifest(final boolean isComplete, final String reason) {
         final String firstVariant =
                 metadata.variants().isEmpty() ? "" : metadata.variants().get(0).name();
-        folder.writeManifest(new RunManifest(
-                Manifest.SCHEMA,
+        final int finished = isComplete ? maxFinishedRounds : finishedRounds;
+        folder.writeManifest(new Manifest(
                 metadata.label(),
                 isComplete,
                 reason,
@@ -332,28 +333,31 @@ public final class RunRecorder implements RunWriter {
                 metadata.preset(),
                 metadata.topology(),
                 metadata.commandLine(),
-                metadata.build(),
+                metadata.build().fields(),
                 metadata.host(),
                 clientJvm(firstVariant),
+                new RoundCounts(
+                        sweep == null ? Math.max(plannedRounds, finished) : plannedRounds, finished, schedule.seed()),
+                metadata.transports(),
+                skipped,
+                RemoteManifest.entries(metadata.hostManifests()),
+                metadata.networkPath(),
+                metadata.project(),
+                scenarios.stream().map(RunRecorder::entry).toList(),
+                forks,
+                Optional.ofNullable(stoppingStatus),
+                Optional.ofNullable(sweep),
+                descriptors,
                 serverJvm(firstVariant),
                 metadata.impairment(),
-                new RoundCounts(plannedRounds, isComplete ? maxFinishedRounds : finishedRounds, schedule.seed()),
-                metadata.transports(),
-                List.copyOf(skipped),
-                RemoteManifest.entries(metadata.hostManifests()),
-                metadata.networkPath().orElse(null),
-                metadata.project().orElse(null),
-                scenarios.stream().map(RunRecorder::entry).toList(),
-                List.copyOf(forks),
-                stoppingStatus,
-                sweep,
-                baseline,
-                metadata.checks(),
-                metadata.variants().stream()
-                        .map(entry -> entry.withJvms(clientJvm(entry.name()), serverJvm(entry.name())))
-                        .toList(),
-                schedule.valueOrder(),
-                selectedParams,
-                descriptors));
+                new ComparisonPlan(
+                        baseline,
+                        metadata.variants().stream()
+                                .map(entry -> entry.withJvms(clientJvm(entry.name()), serverJvm(entry.name())))
+                                .toList(),
+                        schedule.valueOrder(),
+                        selectedParams,
+                        metadata.checks(),
+                        byHostState)));
     }
 }

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
@@ -16,6 +15,7 @@ import io.fizeau.transports.http.HttpClientOptions;
 import io.fizeau.transports.http.HttpUrl;
 import io.fizeau.transports.keys.KeyDirectory;
 import io.fizeau.transports.keys.KeyDirectoryGenerator;
+import io.fizeau.transports.link.HarnessProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ record ClientWarmUp(boolean isHttp2, boolean isSecure, boolean isOpenLoop) {
         final String spec = spec(ofRow.getJvm().get(), launch, directory);
         final List<String> properties = new ArrayList<>(PluginLoader.jvmArguments(launch.plugins()));
         properties.addAll(EventLoopExecutor.jvmArguments(spec));
-        properties.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '=' + LIMIT.toMillis());
+        properties.add(HarnessProperty.WARM_UP_LIMIT_MS.option(LIMIT.toMillis()));
         final ChainedOptionsBuilder options = new OptionsBuilder()
                 .include(ofRow.getIncludes().get(0))
                 .shouldFailOnError(true)

@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.runner;
 import io.fizeau.bench.common.pin.CoreToCoreLatency;
 import io.fizeau.bench.common.profile.ProcessProfiler;
 import io.fizeau.bench.common.profile.ProfiledFork;
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.common.settings.SliceSettings;
 import io.fizeau.bench.common.stall.SafepointLog;
@@ -35,6 +34,7 @@ import io.fizeau.bench.jmh.PauseProfiler;
 import io.fizeau.bench.jmh.ServerProfiler;
 import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.bench.protocol.ForkReport;
+import io.fizeau.bench.protocol.SweepStep;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
@@ -46,6 +46,7 @@ import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.PlannedTimes;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.transports.link.HarnessProperty;
 import io.fizeau.transports.link.NamedJava;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -60,6 +61,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -68,6 +70,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.profile.GCProfiler;
+import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
@@ -157,8 +160,9 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         final int partCount = fork.rows().size();
         final ForkOutcome outcome = JobControl.repeatIfSuspended(() -> {
             final Path directory = notes.newDirectory();
-            final Options options = fork.options(
-                    options(row, directory, partCount, round, Optional.empty()).build());
+            final Options options =
+                    fork.options(options(row, directory, partCount, round, notes.file(), List.of(), false)
+                            .build());
             return run(row, round, options, forkTimeout(row).multipliedBy(partCount))
                     .withFiles(ForkFiles.resultFiles(directory));
         });
@@ -178,7 +182,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
      */
     ProfiledFork profile(final PlannedRow row, final int round) {
         final Options options = baseOptions(row, ProcessProfiler.JVM_OPTIONS)
-                .jvmArgsAppend(appendedJvmArgs(row, round, Optional.empty()))
+                .jvmArgsAppend(appendedJvmArgs(row, round, notes.file(), List.of()))
                 .addProfiler(FlameGraphProfiler.class)
                 .build();
         final ForkOutcome outcome = JobControl.repeatIfSuspended(() -> run(row, round, options));
@@ -211,7 +215,13 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                     .withNotes(link.afterFork());
         }
         final RunningFork fork = new RunningFork(
-                options, launch, JmhLog.open(folder, true), true, timeout, () -> {}, outcomeFactory(row, notes.file()));
+                options,
+                launch,
+                JmhLog.open(folder, true),
+                Optional.of(_ -> {}),
+                timeout,
+                () -> {},
+                outcomeFactory(row, notes.file()));
         final boolean hasExitedInTime;
         try (fork) {
             hasExitedInTime = fork.awaitExit(timeout.minus(Duration.between(startedAt, Instant.now())));
@@ -241,7 +251,8 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 slicing.slicesPerInterval(),
                 isBlock,
                 notes.directory().resolve(index + ".sock"));
-        final ChainedOptionsBuilder options = options(row, directory, 1, 0, Optional.of(settings))
+        final ChainedOptionsBuilder options = options(
+                        row, directory, 1, 0, notes.file(index), List.of(settings.jvmArgument(), NO_LINK_RESETS), true)
                 .warmupIterations(slicing.warmUpSlices())
                 .warmupTime(ForkTiming.timeValue(slicing.warmUpTime()))
                 .measurementIterations(slicing.slices())
@@ -271,7 +282,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                                 options.build(),
                                 launch,
                                 JmhLog.open(folder, false),
-                                false,
+                                Optional.empty(),
                                 timeout,
                                 idleTask,
                                 outcomes),
@@ -279,6 +290,53 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
                 iterationTimeout(row),
                 slicing.sliceTime(),
                 coreToCoreProbe(notes.file(index)));
+    }
+
+    /** Starts the fork of a warm search, which takes its steps from a directory and writes the files of each iteration there. */
+    RunningFork launchWarm(
+            final PlannedRow row,
+            final Path directory,
+            final int iterations,
+            final Consumer<IterationResult> measurements) {
+        final Options options = options(
+                        row,
+                        directory,
+                        iterations,
+                        0,
+                        notes.file(),
+                        List.of(HarnessProperty.STEPS.option(directory)),
+                        false)
+                .measurementIterations(iterations)
+                .measurementTime(ForkTiming.timeValue(SweepStep.LEAD_IN))
+                .timeout(TimeValue.seconds(SLICED_ITERATION_TIMEOUT.toSeconds()))
+                .build();
+        return new RunningFork(
+                options,
+                launch,
+                JmhLog.open(folder, true),
+                Optional.of(measurements),
+                forkTimeout(row),
+                () -> {},
+                outcomeFactory(row, notes.file()));
+    }
+
+    /** Returns a result with what the running fork of {@link #launchWarm} has reported. */
+    ForkOutcome outcomeSoFar(final RunResult result, final Instant startedAt) {
+        final ForkReport report = ForkReport.peek(notes.file());
+        return new ForkOutcome(
+                result,
+                "",
+                report.notes(),
+                report.findings(),
+                notes.serverMetadata(),
+                List.of(),
+                startedAt,
+                Instant.now());
+    }
+
+    /** Creates a directory that is deleted with this runner. */
+    Path newDirectory() {
+        return notes.newDirectory();
     }
 
     /** A fork reports its CPUs before its first slice. */
@@ -385,17 +443,19 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
             final Path directory,
             final int partCount,
             final int round,
-            final Optional<SliceSettings> sliceSettings) {
+            final Path notesFile,
+            final List<String> ownJvmArgs,
+            final boolean isSliced) {
 
         final ChainedOptionsBuilder options =
-                baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, round, sliceSettings));
+                baseOptions(row, List.of()).jvmArgsAppend(appendedJvmArgs(row, round, notesFile, ownJvmArgs));
         // This profiler is added first, so that its allocations at iteration boundaries are not attributed to the
         // benchmark.
         options.addProfiler(PauseProfiler.class);
         // JMH's GC profiler is omitted for sliced forks, because its rates would include the time spent waiting for the
         // next slice.
 
-        if (sliceSettings.isEmpty()
+        if (!isSliced
                 && forks.apply(row).options().getProfilers().stream()
                         .noneMatch(profiler -> profiler.getKlass().equals("gc"))) {
             options.addProfiler(GCProfiler.class);
@@ -439,7 +499,7 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
         return forks.apply(row).timing();
     }
 
-    private Duration forkTimeout(final PlannedRow row) {
+    Duration forkTimeout(final PlannedRow row) {
         final ForkTiming timing = timing(row);
         final Duration plannedDuration = timing.estimate().plus(maxOverrun(row).multipliedBy(timing.iterationCount()));
         final Duration userTimeout = forks.apply(row).options().getTimeout().hasValue()
@@ -460,22 +520,20 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     }
 
     private String[] appendedJvmArgs(
-            final PlannedRow row, final int round, final Optional<SliceSettings> sliceSettings) {
+            final PlannedRow row, final int round, final Path notesFile, final List<String> ownJvmArgs) {
         final List<String> arguments = new ArrayList<>();
-        // This property must come first, because JvmCommand treats it as the end of the options that servers inherit.
-        arguments.add("-D" + BenchProperties.NOTES_PROPERTY + '='
-                + (sliceSettings.isPresent() ? notes.file(slicedCount) : notes.file()));
-        sliceSettings.ifPresent(settings -> arguments.addAll(List.of(settings.jvmArgument(), NO_LINK_RESETS)));
+        arguments.add(HarnessProperty.NOTES.option(notesFile));
+        arguments.addAll(ownJvmArgs);
         if (!timing(row).warmUpLimit().isZero()) {
-            arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + '='
-                    + timing(row).warmUpLimit().toMillis());
+            arguments.add(HarnessProperty.WARM_UP_LIMIT_MS.option(
+                    timing(row).warmUpLimit().toMillis()));
         }
         final Duration offset = windowOffsets(row).inRound(round);
         if (!offset.isZero()) {
-            arguments.add("-D" + BenchProperties.WINDOW_OFFSET_MS_PROPERTY + '=' + offset.toMillis());
+            arguments.add(HarnessProperty.WINDOW_OFFSET_MS.option(offset.toMillis()));
         }
         if (round > 0) {
-            arguments.add("-D" + BenchProperties.ROUND_PROPERTY + '=' + round);
+            arguments.add(HarnessProperty.ROUND.option(round));
         }
         arguments.addAll(SHORT_SHUTDOWN);
         arguments.addAll(launch.workloadArgs());

@@ -9,13 +9,17 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormat;
@@ -55,14 +59,15 @@ final class RunningFork implements ForkProcess {
      * Launches the fork, and blocks until it begins its first iteration, ends, or exceeds the time limit.
      *
      * @param log receives JMH's output, and is closed when the fork ends.
-     * @param logResults false for slices, whose results would flood the log and keep the coordinator busy.
+     * @param measurements receives each measured iteration on another thread. It is empty for slices, whose results are not logged either,
+     *     because they would flood the log and keep the coordinator busy.
      * @param idleTask runs periodically until the constructor returns; it must not start processes.
      */
     RunningFork(
             final Options options,
             final ForkLaunch launch,
             final JmhLog log,
-            final boolean logResults,
+            final Optional<Consumer<IterationResult>> measurements,
             final Duration timeout,
             final Runnable idleTask,
             final ForkOutcomeFactory outcomeFactory) {
@@ -71,7 +76,7 @@ final class RunningFork implements ForkProcess {
         final Set<ProcessHandle> existingChildren =
                 ProcessHandle.current().children().collect(Collectors.toSet());
         launch.withClassPath(() -> {
-            PinnedThreads.newDaemon("jmh-runner", () -> run(options, logResults))
+            PinnedThreads.newDaemon("jmh-runner", () -> run(options, measurements))
                     .start();
             while (!await(launched, LAUNCH_POLL_INTERVAL) && Instant.now().isBefore(startedAt.plus(timeout))) {
                 idleTask.run();
@@ -83,9 +88,9 @@ final class RunningFork implements ForkProcess {
                 .toList());
     }
 
-    private void run(final Options options, final boolean logResults) {
+    private void run(final Options options, final Optional<Consumer<IterationResult>> measurements) {
         try (log) {
-            result = new Runner(options, outputFormat(logResults)).runSingle();
+            result = new Runner(options, outputFormat(measurements)).runSingle();
         } catch (final RunnerException | RuntimeException | Error e) {
             final String reason = FailureReason.of(e);
             failure = reason.startsWith(JVM_EXIT_MESSAGE) && log.hasForkExited() ? log.exitReason() : reason;
@@ -95,7 +100,7 @@ final class RunningFork implements ForkProcess {
         }
     }
 
-    private OutputFormat outputFormat(final boolean logResults) {
+    private OutputFormat outputFormat(final Optional<Consumer<IterationResult>> measurements) {
         final OutputFormat textFormat = OutputFormatFactory.createFormatInstance(log, VerboseMode.NORMAL);
         return (OutputFormat) Proxy.newProxyInstance(
                 OutputFormat.class.getClassLoader(),
@@ -105,8 +110,13 @@ final class RunningFork implements ForkProcess {
                         iterationCount.incrementAndGet();
                         launched.complete(true);
                     }
+                    if (method.getName().equals("iterationResult")
+                            && arguments[3] instanceof IterationResult iteration
+                            && iteration.getParams().getType() == IterationType.MEASUREMENT) {
+                        measurements.ifPresent(consumer -> consumer.accept(iteration));
+                    }
                     try {
-                        return logResults || !RESULT_METHODS.contains(method.getName())
+                        return measurements.isPresent() || !RESULT_METHODS.contains(method.getName())
                                 ? method.invoke(textFormat, arguments)
                                 : null;
                     } catch (final InvocationTargetException e) {

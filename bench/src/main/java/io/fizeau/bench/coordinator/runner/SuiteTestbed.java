@@ -30,6 +30,7 @@ import io.fizeau.bench.coordinator.runfolder.VariantEntries;
 import io.fizeau.bench.coordinator.source.ForkProfiler;
 import io.fizeau.bench.coordinator.source.RunContext;
 import io.fizeau.bench.coordinator.source.Testbed;
+import io.fizeau.bench.coordinator.source.WarmSearch;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
@@ -40,6 +41,7 @@ import io.fizeau.core.host.AllowedPorts;
 import io.fizeau.results.run.ManifestPath;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Variant;
+import io.fizeau.transports.link.HarnessProperty;
 import io.fizeau.transports.link.LinkControlServer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -110,13 +112,13 @@ final class SuiteTestbed implements Testbed {
                 .ifPresent(socket -> options.add("-D" + LinkControlServer.PROPERTY + '=' + socket));
         plan.experiment()
                 .get(PATH)
-                .ifPresent(path -> options.add("-D" + BenchProperties.PATH_PROPERTY + '=' + PathSyntax.format(path)));
+                .ifPresent(path -> options.add(HarnessProperty.PATH.option(PathSyntax.format(path))));
         plan.host().hostManifests().stream()
                 .skip(1)
                 .limit(1)
                 .map(manifest -> RemoteManifest.valueAt(manifest, "/host/devShmFreeBytes"))
                 .filter(bytes -> bytes.matches("\\d+"))
-                .forEach(bytes -> options.add("-D" + BenchProperties.SERVER_SHM_PROPERTY + '=' + bytes));
+                .forEach(bytes -> options.add(HarnessProperty.SERVER_SHM.option(bytes)));
         return options;
     }
 
@@ -227,6 +229,11 @@ final class SuiteTestbed implements Testbed {
         final ForkRunner runner = newRunner(row.variant(), any -> fork, folder);
         CloseHelper.close(runners.put(row.variant(), runner));
         return runner.run(row, round);
+    }
+
+    @Override
+    public Optional<WarmSearch> warmSearch(final RunFolder folder, final PlannedRow row) {
+        return Optional.of(new WarmFork(fork -> newRunner(row.variant(), _ -> fork, folder)));
     }
 
     private ForkRunner newRunner(

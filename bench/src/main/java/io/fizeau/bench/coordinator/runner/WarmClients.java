@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.ForkProcess;
@@ -11,6 +10,7 @@ import io.fizeau.bench.fork.fixture.TrialTransport;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.results.run.ForkFinding;
+import io.fizeau.transports.link.HarnessProperty;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -207,7 +207,7 @@ public final class WarmClients implements AutoCloseable {
     private static Options withoutAdaptiveWarmUp(final Options options) {
         final List<String> arguments =
                 new ArrayList<>(options.getJvmArgsAppend().get());
-        arguments.add("-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + "=0");
+        arguments.add(HarnessProperty.WARM_UP_LIMIT_MS.option(0));
         return new OptionsBuilder()
                 .parent(options)
                 .jvmArgsAppend(arguments.toArray(String[]::new))

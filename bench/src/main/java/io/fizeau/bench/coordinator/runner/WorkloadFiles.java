@@ -1,12 +1,12 @@
 package io.fizeau.bench.coordinator.runner;
 
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.workload.SamplePayload;
 import io.fizeau.bench.common.workload.TraceFile;
 import io.fizeau.bench.coordinator.source.TemporaryWorkspace;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.process.DetachedShell;
 import io.fizeau.results.file.ScratchDirectory;
+import io.fizeau.transports.link.HarnessProperty;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -92,9 +92,9 @@ public final class WorkloadFiles implements AutoCloseable {
     /** Returns the JVM options with which a fork finds the copies. */
     public List<String> jvmArguments() {
         return Stream.of(
-                        file(TRACE).map(file -> "-D" + BenchProperties.REPLAY_PROPERTY + '=' + file),
-                        file(PAYLOAD).map(file -> "-D" + BenchProperties.PAYLOAD_PROPERTY + '=' + file),
-                        secretsFile().map(file -> "-D" + BenchProperties.SECRETS_PROPERTY + '=' + file))
+                        file(TRACE).map(file -> HarnessProperty.REPLAY.option(file)),
+                        file(PAYLOAD).map(file -> HarnessProperty.PAYLOAD.option(file)),
+                        secretsFile().map(file -> HarnessProperty.SECRETS.option(file)))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -9,6 +9,7 @@ import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.ProgressListener;
 import java.util.Map;
+import java.util.Optional;
 
 /** The resources of a plan's forks on this host, such as the emulated link. Used by one thread. */
 public interface Testbed extends AutoCloseable {
@@ -29,6 +30,11 @@ public interface Testbed extends AutoCloseable {
      */
     default ForkOutcome runStep(final RunFolder folder, final PlannedRow row, final ForkPlan fork, final int round) {
         throw new UnsupportedOperationException("this source has no rate to sweep");
+    }
+
+    /** Returns the warm search of a planned row, which the caller closes; empty if every step needs a fresh fork. */
+    default Optional<WarmSearch> warmSearch(final RunFolder folder, final PlannedRow row) {
+        return Optional.empty();
     }
 
     @Override

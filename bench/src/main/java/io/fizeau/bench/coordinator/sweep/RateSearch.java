@@ -18,7 +18,8 @@ import java.util.TreeMap;
  *       lowest rate that failed all its steps and lies above every rate that ever passed. A rate with mixed outcomes
  *       stays inside the bracket, and the search continues on both sides of that rate.
  *   <li>Termination: the distance from each bound to the nearest measured rate is within the precision, and the lower
- *       bound has been measured {@code stepsPerRate} times. </ol>
+ *       bound has been measured {@code stepsPerRate} times.
+ *   <li>Check: if the steps shared one warm JVM, fresh forks repeat both bounds. One that disagrees resumes the search. </ol>
  *
  * <p>Both bounds require unanimous outcomes so that the bracket contains the true saturation point. In simulations with
  * a 3% spread between forks, a majority vote put the upper bound below the true value in 18% of searches, compared with
@@ -41,6 +42,7 @@ final class RateSearch {
     private final double maxRatePerSecond;
     private final double precision;
     private final int stepsPerRate;
+    private final int forksAtLowerBound;
     private final TreeMap<Double, OutcomeCounts> countsByRate = new TreeMap<>();
     private double minRatePerSecond; // lowered by onSaturated
     private int stepCount; // written by onOutcome
@@ -59,6 +61,17 @@ final class RateSearch {
             final double maxRatePerSecond,
             final double precision,
             final int stepsPerRate) {
+        this(initialRatePerSecond, maxRatePerSecond, precision, stepsPerRate, stepsPerRate);
+    }
+
+    /** Creates a search whose lower bound needs the given number of fresh forks after warm steps. */
+    RateSearch(
+            final double initialRatePerSecond,
+            final double maxRatePerSecond,
+            final double precision,
+            final int stepsPerRate,
+            final int forksAtLowerBound) {
+        this.forksAtLowerBound = forksAtLowerBound;
         this.initialRatePerSecond = initialRatePerSecond;
         this.minRatePerSecond = initialRatePerSecond;
         this.maxRatePerSecond = maxRatePerSecond;
@@ -71,6 +84,29 @@ final class RateSearch {
      * {@link #onOutcome}.
      */
     OptionalDouble nextRate() {
+        final OptionalDouble searched = nextSearchedRate();
+        return searched.isPresent() ? searched : nextUncheckedBound();
+    }
+
+    /** Returns whether the bounds are still unknown, so that the next step need not be a check of one. */
+    boolean isSearching() {
+        return nextSearchedRate().isPresent();
+    }
+
+    private OptionalDouble nextUncheckedBound() {
+        final double highRate = isRampingUp() ? Double.NaN : upperBound();
+        if (lacksForks(highRate, 1)) {
+            return OptionalDouble.of(highRate);
+        }
+        return lacksForks(lowerBound(), forksAtLowerBound) ? OptionalDouble.of(lowerBound()) : OptionalDouble.empty();
+    }
+
+    private boolean lacksForks(final double ratePerSecond, final int forkCount) {
+        final OutcomeCounts counts = countsByRate.get(ratePerSecond);
+        return counts != null && counts.warm > 0 && counts.total() - counts.warm < forkCount;
+    }
+
+    private OptionalDouble nextSearchedRate() {
         if (stepCount >= MAX_STEPS) {
             return OptionalDouble.empty();
         }
@@ -80,9 +116,16 @@ final class RateSearch {
         return isRampingUp() ? nextRampUpRate() : nextBisectionRate();
     }
 
-    /** Records the outcome of a step. */
+    /** Records the outcome of a fresh fork. */
     void onOutcome(final double ratePerSecond, final StepOutcome outcome) {
-        countsByRate.computeIfAbsent(ratePerSecond, any -> new OutcomeCounts()).add(outcome);
+        onOutcome(ratePerSecond, outcome, false);
+    }
+
+    /** Records the outcome of a step, which may have shared a warm JVM with others. */
+    void onOutcome(final double ratePerSecond, final StepOutcome outcome, final boolean isWarm) {
+        final OutcomeCounts counts = countsByRate.computeIfAbsent(ratePerSecond, any -> new OutcomeCounts());
+        counts.add(outcome);
+        counts.warm += isWarm ? 1 : 0;
         stepCount++;
     }
 
@@ -128,8 +171,8 @@ final class RateSearch {
 
     /** Estimates the number of remaining steps. */
     int remainingSteps() {
-        if (nextRate().isEmpty()) {
-            return 0;
+        if (!isSearching()) {
+            return nextRate().isPresent() ? 1 : 0;
         }
         final int rampUpSteps = isRampingUp() ? Math.max(1, TYPICAL_DOUBLINGS - countsByRate.size()) + stepsPerRate : 0;
         final double boundRatio =
@@ -246,6 +289,7 @@ final class RateSearch {
         private int passed;
         private int failed;
         private int inconclusive;
+        private int warm;
 
         void add(final StepOutcome outcome) {
             switch (outcome) {

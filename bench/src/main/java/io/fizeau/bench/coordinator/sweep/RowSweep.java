@@ -4,7 +4,6 @@ import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.plan.ForkPlan;
-import io.fizeau.bench.coordinator.runfolder.BracketEntry;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.results.document.NumberFormats;
@@ -13,6 +12,7 @@ import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloCause;
 import io.fizeau.results.slo.SloCheck;
@@ -49,6 +49,7 @@ final class RowSweep {
     private final Map<Double, Duration> extendedDurations = new HashMap<>();
     private final NavigableMap<Double, SloCheck> missesByRate = new TreeMap<>();
     private Optional<RateConfirmation> confirmation = Optional.empty(); // written by onStep
+    private boolean isWarm; // written by setWarm
     private int confirmingForkCount; // at the current rate; written by onConfirmingFork
 
     /** The notes of a fork, and its line of progress. */
@@ -58,6 +59,7 @@ final class RowSweep {
         this.baseRow = baseRow;
         this.plan = plan;
         this.search = plan.newSearch(baseRow);
+        this.isWarm = plan.searchesWarm();
     }
 
     /** Returns the next rate to offer, or empty if the search has finished. */
@@ -65,11 +67,22 @@ final class RowSweep {
         return confirmation.map(RateConfirmation::nextRate).orElseGet(search::nextRate);
     }
 
+    /** Returns whether the bounds are still unknown. */
+    boolean isSearching() {
+        return confirmation.isEmpty() && search.isSearching();
+    }
+
+    /** Sets whether the next steps share a warm JVM. */
+    void setWarm(final boolean sharesJvm) {
+        isWarm = sharesJvm;
+    }
+
     Duration estimateRemainingTime() {
         final boolean needsConfirmation = plan.isConfirmed() && nextRate().isPresent();
         return plan.estimate(
                 baseRow,
                 search.remainingSteps(),
+                isWarm,
                 needsConfirmation ? SweepPlan.CONFIRMATION_FORKS - confirmingForkCount : 0);
     }
 
@@ -143,7 +156,7 @@ final class RowSweep {
                     Map.of(Notes.SWEEP_OUTCOME, "extended"),
                     describe(check, row) + "; repeating for " + NumberFormats.duration((double) longer.toNanos()));
         }
-        search.onOutcome(ratePerSecond, StepOutcome.of(check));
+        search.onOutcome(ratePerSecond, StepOutcome.of(check), isWarm);
         if (check.cause() == SloCause.SATURATION || check.cause() == SloCause.EMULATOR) {
             search.onSaturated(ratePerSecond);
         }
@@ -193,15 +206,15 @@ final class RowSweep {
     }
 
     /** Returns the current result for the manifest. The harness is its limit if it caused the miss of the next higher rate. */
-    BracketEntry result() {
+    SweepBracket result() {
         final RateBracket bracket = confirmation.map(RateConfirmation::bracket).orElseGet(search::bracket);
         final Map<String, String> params = new LinkedHashMap<>(baseRow.params());
         params.remove(RATE);
         final double failedRate = bracket.failedPerSecond();
-        return new BracketEntry(
+        return new SweepBracket(
                 params,
                 bracket.sustainedPerSecond(),
-                Double.isNaN(failedRate) ? null : (Double) failedRate,
+                failedRate,
                 bracket.state().name(),
                 Optional.ofNullable(missesByRate.get(failedRate))
                         .map(SloCheck::reason)
@@ -209,6 +222,7 @@ final class RowSweep {
                 Optional.ofNullable(missesByRate.higherEntry(bracket.sustainedPerSecond()))
                         .map(miss -> miss.getValue().cause())
                         .filter(cause -> cause == SloCause.EMULATOR || cause == SloCause.SCHEDULE_LAG)
-                        .isPresent());
+                        .isPresent(),
+                0);
     }
 }

@@ -1,6 +1,8 @@
 package io.fizeau.bench.coordinator.sweep;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
@@ -16,6 +18,8 @@ import io.fizeau.bench.coordinator.plan.SuitePlanner;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.suite.Suites;
+import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
@@ -25,7 +29,7 @@ import java.util.List;
 
 /**
  * The configuration of a rate sweep. A sweep searches for the maximum sustainable rate of each row by running steps. A
- * <i>step</i> is one open-loop fork at one offered rate. Immutable.
+ * <i>step</i> is one measurement of an open loop at one offered rate. Immutable.
  *
  * @param rows one row per transport and message size, at the initial rate.
  * @param limits the response time SLOs; may be empty.
@@ -34,6 +38,7 @@ import java.util.List;
  * @param rounds the number of forks per rate.
  * @param stepTime the measurement time of a fork, unless a percentile needs more samples.
  * @param confirmationTime the measurement time of each fork that confirms a rate; zero without a limit on the tail.
+ * @param searchesWarm whether the steps of a row share one client and server, and only its bounds get fresh forks.
  */
 public record SweepPlan(
         SuitePlan rows,
@@ -43,12 +48,16 @@ public record SweepPlan(
         double precision,
         int rounds,
         Duration stepTime,
-        Duration confirmationTime) {
+        Duration confirmationTime,
+        boolean searchesWarm) {
     /** The number of forks that confirm a rate. */
     public static final int CONFIRMATION_FORKS = Verdict.MIN_ROUNDS;
 
     /** The backlog that builds while the congestion window opens must have time to drain. */
     private static final int STEP_ROUND_TRIPS = 50;
+
+    /** The time of a warm step besides its measurement: its lead-in, its report, and the drain of an occasional overload. */
+    private static final Duration WARM_STEP_OVERHEAD = Duration.ofMillis(1_500);
 
     /** Returns the configuration of a plan that {@link Plan#isSweep() is a sweep}. */
     public static SweepPlan of(final Plan plan) {
@@ -73,7 +82,25 @@ public record SweepPlan(
                 experiment.get(SWEEP_PRECISION),
                 experiment.get(SWEEP_ROUNDS),
                 stepTime,
-                confirmationTime);
+                confirmationTime,
+                searchesWarm(experiment, rows));
+    }
+
+    /**
+     * On a network, congestion control would remember an overload. A profiler may cover a whole fork, and another build may not know
+     * the protocol.
+     */
+    private static boolean searchesWarm(final Experiment experiment, final SuitePlan rows) {
+        return rows.link().isEmpty()
+                && !experiment.isRemote()
+                && !experiment.has(PATH)
+                && !experiment.has(SERVER)
+                && !rows.sendsRequests()
+                && experiment.variants().stream()
+                        .allMatch(variant -> variant.build().isEmpty())
+                && rows.rows().stream()
+                        .allMatch(row -> Suites.forPlanning(row.benchmark()).equals(TransportSuites.OPEN_LOOP)
+                                && rows.fork(row).options().getProfilers().isEmpty());
     }
 
     /** Returns the unfinished rows in the order of their steps in a zero-based round. */
@@ -87,22 +114,32 @@ public record SweepPlan(
         final Duration maxTime = rows.timing(row)
                 .atLeast(Collections.max(List.of(stepTime, confirmationTime)))
                 .measuredTime();
-        return new RateSearch(initialRatePerSecond, SuitePlanner.maxRatePerSecond(maxTime), precision, rounds);
+        return new RateSearch(
+                initialRatePerSecond,
+                SuitePlanner.maxRatePerSecond(maxTime),
+                precision,
+                rounds,
+                isConfirmed() ? 0 : rounds);
     }
 
     /** Returns an a-priori estimate of the sweep's duration. */
     public Duration estimatedDuration() {
         return rows.rows().stream()
-                .map(row -> estimate(row, newSearch(row).remainingSteps(), isConfirmed() ? CONFIRMATION_FORKS : 0))
+                .map(row -> estimate(
+                        row, newSearch(row).remainingSteps(), searchesWarm, isConfirmed() ? CONFIRMATION_FORKS : 0))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Returns the expected duration of a row's steps and confirming forks. */
-    Duration estimate(final PlannedRow row, final int steps, final int confirmingForks) {
+    Duration estimate(final PlannedRow row, final int steps, final boolean isWarm, final int confirmingForks) {
         final ForkTiming timing = rows.timing(row);
         final Duration overhead = rows.schedule().forkTime(row).minus(timing.measuredTime());
-        return overhead.plus(timing.atLeast(stepTime).measuredTime())
-                .multipliedBy(steps)
+        final Duration step = timing.atLeast(stepTime).measuredTime();
+        // The warm fork starts too, and the upper bound gets one fork.
+        final int freshSteps = isWarm ? 2 + (isConfirmed() ? 0 : rounds) : steps;
+        return overhead.plus(step)
+                .multipliedBy(freshSteps)
+                .plus(WARM_STEP_OVERHEAD.plus(step).multipliedBy(isWarm ? steps : 0))
                 .plus(overhead.plus(timing.atLeast(confirmationTime).measuredTime())
                         .multipliedBy(confirmingForks));
     }

@@ -1,9 +1,10 @@
 package io.fizeau.bench.coordinator.sweep;
 
+import io.fizeau.bench.coordinator.plan.ForkPlan;
 import io.fizeau.bench.coordinator.runfolder.RunFolder;
 import io.fizeau.bench.coordinator.runfolder.RunRecorder;
-import io.fizeau.bench.coordinator.runfolder.SweepEntry;
 import io.fizeau.bench.coordinator.source.Testbed;
+import io.fizeau.bench.coordinator.source.WarmSearch;
 import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.GracefulShutdown;
 import io.fizeau.bench.engine.PlannedRow;
@@ -12,15 +13,18 @@ import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
+import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.slo.SloLimit;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
- * Runs a rate sweep in rounds. In each round, every transport with an unfinished search runs one step in its own fork.
+ * Runs a rate sweep. Where it can, one transport after the other first searches with a warm client and server. Rounds follow. In each, every transport with an unfinished search runs one step in its own fork.
  * The order is shuffled by the seed, so that a period of host noise does not bias one transport. Results are persisted
  * before the next fork starts. Not thread-safe.
  */
@@ -31,7 +35,7 @@ public final class SweepRunner {
     private final ProgressListener progress;
     private final GracefulShutdown shutdown;
     private final Map<PlannedRow, RowSweep> rowSweeps = new LinkedHashMap<>();
-    // written by step
+    private int round; // written by run and searchWarm
 
     /**
      * Creates a sweep.
@@ -60,13 +64,23 @@ public final class SweepRunner {
      */
     public RunOutcome run(final RunFolder folder, final RunRecorder recorder) {
         recorder.onSweep(toManifestEntry(), Map.of());
-        int round = 0;
+        for (final PlannedRow row : plan.executionOrder(unfinishedRows(), 0)) {
+            if (plan.searchesWarm() && !isStopped(recorder)) {
+                testbed.warmSearch(folder, row).ifPresent(search -> searchWarm(folder, recorder, row, search));
+            }
+            Objects.requireNonNull(rowSweeps.get(row)).setWarm(false);
+        }
         for (List<PlannedRow> unfinished = unfinishedRows();
                 !unfinished.isEmpty() && !isStopped(recorder);
                 unfinished = unfinishedRows()) {
             final List<PlannedRow> order = plan.executionOrder(unfinished, round);
             for (int position = 0; position < order.size() && !isStopped(recorder); position++) {
-                runStep(folder, recorder, order.get(position), round, position);
+                runStep(
+                        folder,
+                        recorder,
+                        order.get(position),
+                        position,
+                        (row, fork) -> testbed.runStep(folder, row, fork, round));
             }
             if (!isStopped(recorder)) {
                 recorder.onRoundEnd();
@@ -77,6 +91,26 @@ public final class SweepRunner {
                 .filter(rowSweep -> rowSweep.result().sustainedPerSecond() == 0)
                 .count();
         return new RunOutcome(!isStopped(recorder), recorder.writeError(), failedRowCount);
+    }
+
+    /** Each step has a round of its own, so that no comparison pairs it with that of another row. */
+    private void searchWarm(
+            final RunFolder folder, final RunRecorder recorder, final PlannedRow baseRow, final WarmSearch search) {
+        final RowSweep rowSweep = Objects.requireNonNull(rowSweeps.get(baseRow));
+        try (search) {
+            PlannedRow last = baseRow;
+            while (rowSweep.isSearching() && !isStopped(recorder)) {
+                last = rowSweep.rowAt(rowSweep.nextRate().orElseThrow());
+                runStep(folder, recorder, baseRow, 0, search::runStep);
+                recorder.onRoundEnd();
+                round++;
+            }
+            final Optional<ForkOutcome> failure = isStopped(recorder) ? Optional.empty() : search.finish();
+            if (failure.isPresent() && !isStopped(recorder)) {
+                recorder.add(last, round - 1, 1, failure.get());
+                progress.onMessage(last + " FAILED: " + failure.get().reason());
+            }
+        }
     }
 
     private boolean isStopped(final RunRecorder recorder) {
@@ -94,8 +128,8 @@ public final class SweepRunner {
             final RunFolder folder,
             final RunRecorder recorder,
             final PlannedRow baseRow,
-            final int round,
-            final int position) {
+            final int position,
+            final BiFunction<PlannedRow, ForkPlan, ForkOutcome> launcher) {
         final RowSweep rowSweep = Objects.requireNonNull(rowSweeps.get(baseRow));
         final double rate = rowSweep.nextRate().orElseThrow();
         final PlannedRow row = rowSweep.rowAt(rate);
@@ -104,7 +138,7 @@ public final class SweepRunner {
         progress.onDetail(title);
 
         final int index = recorder.forkCount();
-        final ForkOutcome outcome = testbed.runStep(folder, row, rowSweep.forkAt(rate), round);
+        final ForkOutcome outcome = launcher.apply(row, rowSweep.forkAt(rate));
         final boolean isInterrupted = shutdown.isRequested() && !outcome.isOk();
         recorder.add(row, round, position, isInterrupted ? outcome.asInterrupted() : outcome);
         if (isInterrupted || !recorder.writeError().isEmpty()) {
@@ -125,8 +159,8 @@ public final class SweepRunner {
         return rowSweeps.values().stream().map(RowSweep::estimateRemainingTime).reduce(Duration.ZERO, Duration::plus);
     }
 
-    private SweepEntry toManifestEntry() {
-        return new SweepEntry(
+    private SweepResult toManifestEntry() {
+        return new SweepResult(
                 plan.limits().stream().map(SloLimit::text).toList(),
                 plan.initialRatePerSecond(),
                 plan.precision(),

@@ -3,7 +3,6 @@ package io.fizeau.bench.coordinator.cli;
 import static io.fizeau.bench.HostRequirements.assumeTun;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.suite.BenchmarkEntries;
 import io.fizeau.bench.suite.BuiltInSuites;
@@ -17,6 +16,7 @@ import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.transports.link.HarnessProperty;
 import io.fizeau.transports.link.Links;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,7 +78,7 @@ class SuiteRunsIT {
                                 + settings(suite, lossyTransports(suite), lossyJmhOptions(suite)),
                 "--skip-tck",
                 // The adaptive warm-up has loops of its own, which -wi would skip without this property.
-                "--jvm-args=-D" + BenchProperties.WARM_UP_LIMIT_MS_PROPERTY + "=200");
+                "--jvm-args=-D" + HarnessProperty.WARM_UP_LIMIT_MS.key() + "=200");
 
         assertThat(rows)
                 .filteredOn(row -> LOSSY_LINK.equals(row.key().params().get("impair")))

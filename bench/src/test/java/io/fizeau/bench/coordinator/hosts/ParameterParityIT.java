@@ -4,7 +4,6 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.HOSTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.Params;
@@ -22,6 +21,7 @@ import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.registry.Transports;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.transports.link.Blackout;
+import io.fizeau.transports.link.HarnessProperty;
 import io.fizeau.transports.link.JvmCommand;
 import io.fizeau.transports.link.LaunchRequest;
 import io.fizeau.transports.link.Link;
@@ -253,14 +253,14 @@ class ParameterParityIT {
                 .verbosity(VerboseMode.SILENT);
         row.params().forEach(options::param);
         try (LinkControlServer server = LinkControlServer.serve(link, error -> {})) {
-            System.setProperty(BenchProperties.LINK_PROPERTY, server.path().toString());
+            System.setProperty(HarnessProperty.LINK.key(), server.path().toString());
             assertThatThrownBy(() -> new Runner(options.build()).run())
                     .isInstanceOf(RunnerException.class)
                     .satisfies(failure -> assertThat(link.request)
                             .as("%s", List.of(failure.getCause().getSuppressed()))
                             .isDone());
         } finally {
-            System.clearProperty(BenchProperties.LINK_PROPERTY);
+            System.clearProperty(HarnessProperty.LINK.key());
         }
         LaunchRequest request = link.request.join();
         // A fork would have the options of the benchmark's annotation.

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.coordinator.experiment.OptionValues;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.run.ComparisonPlan;
+import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.RoundCounts;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.run.TckOutcome;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +57,7 @@ class RunFolderTest {
 
         JsonNode json =
                 new ObjectMapper().readTree(Files.readString(folder.path().resolve("manifest.json")));
-        assertThat(json.get("schema").asString()).isEqualTo("fizeau.manifest/7");
+        assertThat(json.get("schema").asString()).isEqualTo(Manifest.SCHEMA);
         assertThat(json.get("complete").asBoolean()).isTrue();
         assertThat(json.get("rounds").get("seed").asLong()).isEqualTo(7);
         assertThat(json.get("transports").get(0).get("tck").get("verdict").asString())
@@ -78,13 +82,12 @@ class RunFolderTest {
         assertThat(buildInfo.gitCommit()).isEqualTo("unavailable: no git working tree");
     }
 
-    private static RunManifest manifest(boolean isComplete) {
+    private static Manifest manifest(boolean isComplete) {
         return manifest(isComplete, List.of("run"), Map.of("cpuModel", "unavailable: none"));
     }
 
-    static RunManifest manifest(boolean isComplete, List<String> commandLine, Map<String, String> host) {
-        return new RunManifest(
-                Manifest.SCHEMA,
+    static Manifest manifest(boolean isComplete, List<String> commandLine, Map<String, String> host) {
+        return new Manifest(
                 "x",
                 isComplete,
                 "",
@@ -93,11 +96,9 @@ class RunFolderTest {
                 "quick",
                 "LOOPBACK",
                 commandLine,
-                new BuildInfo("1", "c", "false", "h", Map.of()),
+                new BuildInfo("1", "c", "false", "h", Map.of()).fields(),
                 host,
                 Map.of(),
-                Map.of(),
-                "none",
                 new RoundCounts(6, 6, 7),
                 List.of(new ManifestTransport(
                         "t",
@@ -114,30 +115,27 @@ class RunFolderTest {
                         "")),
                 List.of(new SkippedTransport("u", "why")),
                 List.of(),
-                null,
-                null,
+                Optional.empty(),
+                Optional.empty(),
                 List.of(),
-                List.of(new ManifestForkEntry(
+                List.of(new ForkEntry(
                         0,
                         0,
                         0,
                         "jmh/000.json",
-                        "a.B.c",
-                        Map.of("transport", "t"),
-                        "OK",
+                        new RowKey("a.B.c", Map.of("transport", "t")),
+                        true,
                         "",
                         "",
                         "",
                         Map.of(),
                         List.of())),
-                null,
-                null,
-                "",
-                RunChecks.DEFAULT,
+                Optional.empty(),
+                Optional.empty(),
                 List.of(),
                 Map.of(),
-                List.of(),
-                List.of());
+                "none",
+                new ComparisonPlan("", List.of(), Map.of(), List.of(), RunChecks.DEFAULT, false));
     }
 
     @Test

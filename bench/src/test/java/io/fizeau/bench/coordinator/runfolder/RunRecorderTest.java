@@ -8,6 +8,10 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.Schedule;
+import io.fizeau.results.run.ComparisonPlan;
+import io.fizeau.results.run.ForkEntry;
+import io.fizeau.results.run.ForkFinding;
+import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.JvmDescription;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestHost;
@@ -24,6 +28,10 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.SkippedTransport;
+import io.fizeau.results.run.StoppingState;
+import io.fizeau.results.run.StoppingStatus;
+import io.fizeau.results.run.SweepBracket;
+import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.run.TckOutcome;
 import io.fizeau.results.run.Variant;
 import java.io.IOException;
@@ -110,54 +118,106 @@ class RunRecorderTest {
         List<ManifestScenario> scenarios = List.of(new ManifestScenario(
                 1, 5, MeasurementMethod.BLOCKS, "why", List.of(new RowKey("a.B.c", Map.of("p", "1")))));
         RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x");
-        folder.writeManifest(new RunManifest(
-                Manifest.SCHEMA,
+        RowKey key = new RowKey("a.B.c", Map.of("p", "1"));
+        Manifest written = new Manifest(
                 "x",
                 true,
-                "",
-                "",
-                "",
-                "",
-                "",
-                List.of(),
-                BUILD,
-                Map.of(),
-                Map.of(),
-                Map.of(),
-                "none",
+                "why",
+                "2027-01-08T00:00:00Z",
+                "2027-01-08T00:01:00Z",
+                "quick",
+                "LOOPBACK",
+                List.of("run"),
+                BUILD.fields(),
+                Map.of("cpu", "c"),
+                Map.of("collector", "G1"),
                 rounds,
                 transports,
                 skipped,
                 hosts,
-                path,
-                project,
+                Optional.of(path),
+                Optional.of(project),
                 scenarios,
-                List.of(new ManifestForkEntry(
-                        0, 0, 0, "", "a.B.c", Map.of(), "FAILED", "", "", "", Map.of(), List.of())),
-                null,
-                null,
-                "",
-                RunChecks.DEFAULT,
-                variants,
-                Map.of(),
+                List.of(new ForkEntry(
+                        3,
+                        2,
+                        1,
+                        "",
+                        key,
+                        false,
+                        "broken",
+                        "2027-01-08T00:00:01Z",
+                        "2027-01-08T00:00:02Z",
+                        Map.of(Notes.UNSLICED, "why"),
+                        List.of(new ForkFinding("KIND", ForkImpact.DISTORTION, "label", "text")))),
+                Optional.of(new StoppingStatus(0.01, 60, StoppingState.TIME_LIMIT)),
+                Optional.of(new SweepResult(
+                        List.of("p99=1ms"),
+                        1000,
+                        0.05,
+                        2,
+                        List.of(new SweepBracket(key.params(), 500, Double.NaN, "NO_LIMIT", "why", true, 0)))),
                 List.of(),
-                List.of()));
+                Map.of("collector", "Z"),
+                "none",
+                new ComparisonPlan(
+                        "old", variants, Map.of("p", List.of("1", "2")), List.of("p"), RunChecks.DEFAULT, true));
+        folder.writeManifest(written);
 
         Run run = folder.reader().readAllForks();
 
-        Manifest manifest = run.manifest();
-        assertThat(manifest.build()).isEqualTo(BUILD.fields());
-        assertThat(manifest.rounds()).isEqualTo(rounds);
-        assertThat(manifest.transports()).isEqualTo(transports);
-        assertThat(manifest.skipped()).isEqualTo(skipped);
-        assertThat(manifest.hosts()).isEqualTo(hosts);
-        assertThat(manifest.networkPath()).contains(path);
-        assertThat(manifest.project()).contains(project);
-        assertThat(manifest.scenarios()).isEqualTo(scenarios);
-        assertThat(manifest.comparison().variants()).isEqualTo(variants);
-
+        assertThat(run.manifest()).isEqualTo(written);
         JsonNode json = RunReader.manifestJson(run.files());
         assertThat(json.at("/variants/0/build")).isEqualTo(json.get("build"));
+        assertThat(json.propertyNames())
+                .containsExactlyInAnyOrder(
+                        "schema",
+                        "label",
+                        "complete",
+                        "incompleteReason",
+                        "startedAt",
+                        "endedAt",
+                        "preset",
+                        "topology",
+                        "commandLine",
+                        "build",
+                        "host",
+                        "jvm",
+                        "server",
+                        "impairment",
+                        "rounds",
+                        "transports",
+                        "skipped",
+                        "hosts",
+                        "networkPath",
+                        "project",
+                        "scenarios",
+                        "forks",
+                        "stopping",
+                        "sweep",
+                        "baseline",
+                        "checks",
+                        "variants",
+                        "order",
+                        "selectedParams",
+                        "byHostState");
+        assertThat(json.at("/forks/0").propertyNames())
+                .containsExactlyInAnyOrder(
+                        "index",
+                        "round",
+                        "orderInRound",
+                        "file",
+                        "benchmark",
+                        "params",
+                        "status",
+                        "reason",
+                        "startedAt",
+                        "endedAt",
+                        "notes",
+                        "findings");
+        assertThat(json.at("/sweep/brackets/0").toString())
+                .isEqualTo(
+                        "{\"params\":{\"p\":\"1\"},\"sustainedPerSecond\":500.0,\"failedPerSecond\":null,\"state\":\"NO_LIMIT\",\"reason\":\"why\",\"generatorLimited\":true}");
         assertThat(json.at("/hosts/0/host").asString()).isEqualTo("box");
         assertThat(json.at("/skipped/0").propertyNames()).containsExactly("spec", "reason");
         assertThat(json.at("/transports/1").propertyNames())

@@ -21,7 +21,7 @@ class StoredShapeTest {
 
     @Test
     void shouldKeepTheShapeOfTheManifest() throws IOException {
-        assertShape(Manifest.SCHEMA, fields("", RunManifest.class));
+        assertShape(Manifest.SCHEMA, fields("", Manifest.class));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.function.DoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the search against simulated transports with a known saturation rate. */
 class RateSearchTest {
@@ -59,6 +60,42 @@ class RateSearchTest {
                 new ArrayList<>());
         assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.FOUND);
         assertThat(bracket.sustainedPerSecond()).isBetween(19.0, 20.0);
+    }
+
+    @Test
+    void shouldCheckOnlyTheBoundsOfAWarmSearchInFreshForks() {
+        RateSearch search = searchedWarm(10_000);
+        assertThat(search.bracket().state()).isEqualTo(RateBracket.SearchState.UNFINISHED);
+        List<Double> fresh = new ArrayList<>();
+
+        RateBracket bracket = run(search, rate -> outcomeAt(10_000, rate), fresh);
+
+        double low = bracket.sustainedPerSecond();
+        assertThat(bracket.state()).isEqualTo(RateBracket.SearchState.FOUND);
+        assertThat(fresh).containsExactly(bracket.failedPerSecond(), low, low, low);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {5_000, 9_000, 11_000, 20_000})
+    void shouldBracketTheCapacityOfFreshForksIfTheWarmOneHasAnother(double warmCapacity) {
+        List<Double> fresh = new ArrayList<>();
+
+        RateBracket bracket = run(searchedWarm(warmCapacity), rate -> outcomeAt(10_000, rate), fresh);
+
+        assertThat(bracket.sustainedPerSecond()).isBetween(0.9 * Math.min(warmCapacity, 10_000), 10_000.0);
+        assertThat(bracket.failedPerSecond()).isGreaterThan(10_000);
+        assertThat(fresh)
+                .filteredOn(rate -> rate == bracket.sustainedPerSecond())
+                .hasSizeGreaterThanOrEqualTo(REPEATS);
+    }
+
+    private static RateSearch searchedWarm(double capacity) {
+        RateSearch search = search();
+        while (search.isSearching()) {
+            double rate = search.nextRate().getAsDouble();
+            search.onOutcome(rate, outcomeAt(capacity, rate), true);
+        }
+        return search;
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.fizeau.bench.common.settings;
 
+import io.fizeau.transports.link.HarnessProperty;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -12,12 +13,10 @@ import java.util.Optional;
  * @param socket the Unix socket at which the coordinator schedules the slices.
  */
 public record SliceSettings(int warmUpSlices, int slicesPerInterval, boolean isBlock, Path socket) {
-    /** The system property that holds the settings. */
-    public static final String PROPERTY = "fizeau.slices";
-
     /** Returns the settings of this process; empty if it is not sliced. Those of a warm client change between its trials. */
     public static Optional<SliceSettings> ofThisProcess() {
-        return Optional.ofNullable(System.getProperty(PROPERTY)).map(SliceSettings::parse);
+        return Optional.ofNullable(System.getProperty(HarnessProperty.SLICES.key()))
+                .map(SliceSettings::parse);
     }
 
     private static SliceSettings parse(final String text) {
@@ -31,7 +30,7 @@ public record SliceSettings(int warmUpSlices, int slicesPerInterval, boolean isB
 
     /** Returns the JVM option that passes these settings to a fork. */
     public String jvmArgument() {
-        return "-D" + PROPERTY + '=' + warmUpSlices + ',' + slicesPerInterval + ',' + isBlock + ',' + socket;
+        return HarnessProperty.SLICES.option(warmUpSlices + "," + slicesPerInterval + ',' + isBlock + ',' + socket);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.fizeau.bench.fork.load;
 
 import io.fizeau.bench.common.latency.LatencyRecorder;
+import io.fizeau.bench.common.settings.BenchProperties;
 import io.fizeau.bench.common.stall.StallDetector;
 import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.protocol.EchoHandler;
@@ -41,6 +42,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     private final ConnectionSink sink = new ConnectionSink();
     private final InFlightTimer inFlight = new InFlightTimer();
     private final StallDetector stallDetector;
+    private Arrivals arrivals; // written by setRate
     private int phase;
     private long startNs;
     private long elapsedNs; // finish() writes this field and unsentCount.
@@ -65,11 +67,10 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         this.settings = context.settings();
         this.loopSettings = loopSettings;
         this.requests = new RequestWriter(settings, context.runId());
+        this.arrivals = loopSettings.arrivals();
         this.sender = new PacedSender(
-                replayedTrace()
-                        .<SendSchedule>map(trace -> new TraceSchedule(trace, ratePerSecond()))
-                        .orElseGet(loopSettings.arrivals()::newSchedule),
-                loopSettings.arrivals().ratePerSecond(),
+                newSchedule(),
+                BenchProperties.stepDirectory().isPresent() ? Arrivals.MAX_RATE_PER_SECOND : ratePerSecond(),
                 loopSettings.deadlineNs(),
                 this::nowNs,
                 sink);
@@ -91,6 +92,18 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     public void reconnect() {
         previousStaleCount = 0;
         connections.open(verifier::probeLoss);
+    }
+
+    private SendSchedule newSchedule() {
+        return replayedTrace()
+                .<SendSchedule>map(trace -> new TraceSchedule(trace, ratePerSecond()))
+                .orElseGet(arrivals::newSchedule);
+    }
+
+    /** Changes the rate between two phases of a sweep's warm fork, whose ring of send timestamps has room for any. */
+    public void setRate(final double ratePerSecond) {
+        arrivals = new Arrivals(arrivals.pattern(), arrivals.burstSize(), ratePerSecond, arrivals.seed());
+        sender.setSchedule(newSchedule());
     }
 
     /** Preallocates the state for a phase of the given duration, so that the phase does not allocate. */
@@ -329,7 +342,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     /** Returns the mean offered rate in messages per second. */
     @Override
     public double ratePerSecond() {
-        return loopSettings.arrivals().ratePerSecond();
+        return arrivals.ratePerSecond();
     }
 
     private long nowNs() {

@@ -29,7 +29,6 @@ public final class PacedSender {
 
     private static final long END_MARGIN_NS = 100_000_000;
 
-    private final SendSchedule schedule;
     private final NanoClock clock;
     private final PacedSink sink;
     final long deadlineNs;
@@ -39,6 +38,7 @@ public final class PacedSender {
 
     long lastIntendedNs; // of the last message that was sent
     long transientDelayNs; // the queue at the end of the phase that a pause or the bursts of a trace explain
+    private SendSchedule schedule;
     private long startNs;
     private boolean hasStarted;
     private long nextSequence;
@@ -79,6 +79,11 @@ public final class PacedSender {
         final double maxInFlight = 2 * ratePerSecond * deadlineNs / NS_PER_SECOND;
         this.sendTimestamps = new SendTimestampRing(BitUtil.findNextPositivePowerOfTwo(
                 (int) Math.max(MIN_RING_CAPACITY, Math.min(MAX_RING_CAPACITY, maxInFlight))));
+    }
+
+    /** Replaces the schedule between two phases. */
+    void setSchedule(final SendSchedule other) {
+        schedule = other;
     }
 
     /** Starts a phase. Its schedule starts with the first call of {@link #sendNext()}. */
