@@ -57,6 +57,18 @@ public record Run(
                 interventions);
     }
 
+    /** Returns the run with values from all data, whatever the state of the host. */
+    public Run pooled() {
+        return new Run(
+                location,
+                files,
+                manifest,
+                hasManifest,
+                rows.stream().map(Row::pooled).toList(),
+                problems,
+                interventions);
+    }
+
     /** Returns a filter for the forks of the first rounds of the last stage that has begun, and for all forks of the earlier stages. */
     public Predicate<ForkEntry> inFirstRounds(final int count) {
         final Map<RowKey, Integer> stages = new HashMap<>();

@@ -141,9 +141,8 @@ final class CoreToCoreText {
                 + '.';
     }
 
-    private String describedState(final ScenarioMember member, final double boundaryNs) {
+    private static String describedState(final ScenarioMember member, final double boundaryNs) {
         return StateMetric.stateOf(member.row(), metric(member))
-                .filter(_ -> !evaluation.checks().failOnRegression())
                 .map(state -> state.latencyNs() > boundaryNs ? "the slower" : "the faster")
                 .orElse("both");
     }

@@ -65,6 +65,13 @@ class EarlierReleasesTest {
     }
 
     @Test
+    void shouldMixTheStatesOfTheHostAsTheSeventhFormatDid() {
+        assertThat(execute(0, "show", STORED.resolve("manifest-7.zip").toString()))
+                .containsPattern("uds +6.24 us +8.82 us +14.2 us")
+                .contains("184 ns and 573 ns");
+    }
+
+    @Test
     void shouldFindTheStagesOfARunThatStoredNoScenarios() {
         Run tuning = RunReader.read(STORED.resolve("manifest-5.zip"));
         Run overview = RunReader.read(Path.of("reference/overview.zip"));
@@ -123,7 +130,8 @@ class EarlierReleasesTest {
         "8, 15119, 216, 92, 4",
         "9, 17519, 636, 0, 4",
         "10, 17519, 644, 0, 4",
-        "12, 17519, 652, 0, 4"
+        "12, 17519, 652, 0, 4",
+        "14, 17519, 652, 0, 4"
     })
     void shouldQueryAndUpgradeAStore(int version, String firstP50, int forkValues, int forkPercentiles, String rows)
             throws IOException {
@@ -142,6 +150,7 @@ class EarlierReleasesTest {
                 .containsExactly("spin");
         assertThat(query("select count(*) from forks where metric like '%:retransmits'"))
                 .containsExactly("0");
+        assertThat(query("select distinct host_state from metrics")).containsExactly("mixed");
         assertThat(query("select side from runs where run = 'quick'")).containsExactly("quick");
         assertThat(Path.of(store(), "store.json")).hasContent(catalog);
         List<List<String>> before = records();

@@ -83,7 +83,7 @@ public record SweepPlan(
                 experiment.get(SWEEP_ROUNDS),
                 stepTime,
                 confirmationTime,
-                searchesWarm(experiment, rows));
+                searchesWarm(experiment, rows) && plan.host().hostManifests().isEmpty());
     }
 
     /**
