@@ -22,7 +22,6 @@ import io.fizeau.results.table.RunTable;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
@@ -189,7 +188,6 @@ class HostStateTest {
             covered += ratio.low() <= truth && truth <= ratio.high() ? 1 : 0;
         }
 
-        System.out.printf(Locale.ROOT, "covered %d of %d%n", covered, trials);
         assertThat(covered).isGreaterThanOrEqualTo(trials * 93 / 100);
     }
 

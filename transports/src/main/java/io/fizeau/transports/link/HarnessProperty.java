@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The settings that the harness gives a fork, and which processes inherit them. None is a JVM option of the measurement, so no run
- * stores it, and no other host inherits it. They are system properties, because {@code --against} starts the forks of earlier builds.
+ * The settings that the harness gives a fork, and which processes inherit them. None is a JVM option of the measurement, so no result
+ * lists it, and no other host inherits it. They are system properties, because {@code --against} starts the forks of earlier builds.
  */
 public enum HarnessProperty {
     /** The file for the fork's report. It comes first, and so marks the end of the user's options. */
