@@ -94,8 +94,7 @@ class RunRecorderTest {
                         ""));
     }
 
-    @Test
-    void shouldReadBackTheRecordsOfTheManifest() {
+    private static Manifest manifestWithEveryField() {
         List<ManifestTransport> transports = transports();
         RoundCounts rounds = new RoundCounts(6, 4, Long.MAX_VALUE - 1);
         List<SkippedTransport> skipped =
@@ -117,9 +116,8 @@ class RunRecorderTest {
         ProjectCommit project = new ProjectCommit("abc", "2027-01-08T00:00:00Z", true);
         List<ManifestScenario> scenarios = List.of(new ManifestScenario(
                 1, 5, MeasurementMethod.BLOCKS, "why", List.of(new RowKey("a.B.c", Map.of("p", "1")))));
-        RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x");
         RowKey key = new RowKey("a.B.c", Map.of("p", "1"));
-        Manifest written = new Manifest(
+        return new Manifest(
                 "x",
                 true,
                 "why",
@@ -162,6 +160,12 @@ class RunRecorderTest {
                 "none",
                 new ComparisonPlan(
                         "old", variants, Map.of("p", List.of("1", "2")), List.of("p"), RunChecks.DEFAULT, true));
+    }
+
+    @Test
+    void shouldReadBackTheRecordsOfTheManifest() {
+        Manifest written = manifestWithEveryField();
+        RunFolder folder = RunFolder.create(runs, Instant.EPOCH, "x");
         folder.writeManifest(written);
 
         Run run = folder.reader().readAllForks();
