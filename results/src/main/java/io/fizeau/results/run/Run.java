@@ -59,6 +59,9 @@ public record Run(
 
     /** Returns the run with values from all data, whatever the state of the host. */
     public Run pooled() {
+        if (rows.stream().allMatch(row -> row.state().isEmpty())) {
+            return this;
+        }
         return new Run(
                 location,
                 files,

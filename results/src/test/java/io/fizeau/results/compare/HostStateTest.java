@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sliced runs on a host with a near and a far core-to-core latency, in which the candidate has another ratio to the baseline. */
 class HostStateTest {
@@ -129,6 +130,25 @@ class HostStateTest {
         assertThat(exportedState(run, "p99")).containsExactly("mixed", "mixed");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCompareSeparateRunsByAllTheirData(boolean isGate) {
+        Run mostlyFar = run(4, (round, slice) -> round != 2);
+        Run mostlyNear = run(4, (round, slice) -> round == 2);
+
+        MultiRunEvaluation evaluation = MultiRunEvaluation.of(
+                List.of(Map.entry("a", mostlyFar), Map.entry("b", mostlyNear)),
+                "",
+                isGate ? GATE : RunChecks.DEFAULT,
+                false);
+
+        assertThat(evaluation.sideComparisons().getFirst().comparisons())
+                .filteredOn(each -> each.row().transport().equals("aeron-udp")
+                        && each.metric().id().equals("p50"))
+                .singleElement()
+                .satisfies(p50 -> assertThat(p50.reportedRatio()).isCloseTo(Math.sqrt(0.99 / 0.62), within(0.01)));
+    }
+
     @Test
     void shouldCheckALimitInEveryState() {
         RunEvaluation evaluation = RunEvaluation.of(run(4, (round, slice) -> round != 2));
@@ -208,7 +228,7 @@ class HostStateTest {
         RunFolderBuilder run = new RunFolderBuilder(folder.resolve("run" + runCount++ % 10))
                 .transport("tcp-nio", "spinning")
                 .transport("aeron-udp", "spinning");
-        run.manifest().put("byHostState", byHostState);
+        run.manifest().put("byHostState", byHostState).put("label", "run" + runCount);
         for (int i = 0; i < rounds; i++) {
             int round = i;
             double farNs = BASE_NS * farRatio * Math.exp(farNoise * random.nextGaussian());

@@ -2,7 +2,6 @@ package io.fizeau.bench.coordinator.sweep;
 
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
@@ -83,18 +82,20 @@ public record SweepPlan(
                 experiment.get(SWEEP_ROUNDS),
                 stepTime,
                 confirmationTime,
-                searchesWarm(experiment, rows) && plan.host().hostManifests().isEmpty());
+                searchesWarm(plan, rows));
     }
 
     /**
      * On a network, congestion control would remember an overload. A profiler may cover a whole fork, and another build may not know
      * the protocol.
      */
-    private static boolean searchesWarm(final Experiment experiment, final SuitePlan rows) {
+    private static boolean searchesWarm(final Plan plan, final SuitePlan rows) {
+        final Experiment experiment = plan.experiment();
         return rows.link().isEmpty()
                 && !experiment.isRemote()
                 && !experiment.has(PATH)
-                && !experiment.has(SERVER)
+                && !plan.server().isExternal()
+                && plan.host().hostManifests().isEmpty()
                 && !rows.sendsRequests()
                 && experiment.variants().stream()
                         .allMatch(variant -> variant.build().isEmpty())

@@ -39,6 +39,9 @@ class SweepCommandIT {
             JsonNode fork = forks.get(0);
             assertThat(fork.get("params").get("rate").asString()).isEqualTo("2000");
             assertThat(runFolder().resolve(fork.get("file").asString())).exists();
+            assertThat(fork.at("/notes/sharedFork").asString()).isEqualTo("search");
+            assertThat(forks.get(forks.size() - 1).get("notes").has("sharedFork"))
+                    .isFalse();
             JsonNode bracket = manifest.get("sweep").get("brackets").get(0);
             assertThat(bracket.get("state").asString()).isEqualTo("NONE_SUSTAINED");
             assertThat(bracket.get("failedPerSecond").asDouble())
@@ -70,6 +73,7 @@ class SweepCommandIT {
             assertThat(manifest.get("forks").get(0).get("status").asString()).isEqualTo("OK");
             assertThat(manifest.get("sweep").get("brackets").get(0).get("state").asString())
                     .isEqualTo("UNFINISHED");
+            assertThat(runFolder().resolve("histograms/000-response.hlog")).exists();
             assertThat(fizeau.out()).contains("INCOMPLETE");
         }
     }
