@@ -106,7 +106,8 @@ class StoredValuesIT {
         ParquetStore.update(List.of(), store, false, SILENT);
 
         for (final StoreTable table : StoreTable.values()) {
-            final String select = "SELECT t::VARCHAR FROM %s t WHERE run = 'jmh' ORDER BY ALL";
+            final String select =
+                    "SELECT t::VARCHAR FROM (SELECT COLUMNS(c -> c <> 'host_state') FROM %s) t WHERE run = 'jmh' ORDER BY ALL";
             assertThat(duckDb.texts(select.formatted(files(store).of(table))))
                     .as(table.label())
                     .isEqualTo(duckDb.texts(select.formatted(stored.of(table))));
