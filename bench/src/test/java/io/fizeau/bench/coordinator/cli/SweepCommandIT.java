@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class SweepCommandIT {
                             .get("rate")
                             .asDouble());
             assertThat(bracket.get("params").has("rate")).isFalse();
-            assertThat(json("jmh.json")).hasSameSizeAs(forks);
+            assertThat(json("jmh.json")).hasSameSizeAs(Set.copyOf(forks.findValuesAsString("rate")));
             // On a busy host, the reason may be schedule lag instead of the SLO.
             assertThat(fizeau.out()).contains("the rate or max=1ns");
             assertThat(fizeau.err()).contains("32 B at 2000/s ... ", " fail: ");
