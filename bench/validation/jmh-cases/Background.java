@@ -193,6 +193,45 @@ public class Background {
         }
     }
 
+    /** A task of a pool marks a cache as stale every 100 ms. Only the old side reloads it, and the new side's operation is longer. */
+    public static class PoolTimer extends Base {
+        volatile boolean isStale;
+
+        @Setup public void start() {
+            java.util.concurrent.ForkJoinPool.commonPool().execute(() -> {
+                while (true) {
+                    LockSupport.parkNanos(100_000_000);
+                    isStale = true;
+                }
+            });
+        }
+
+        @Benchmark public void run() {
+            if (isStale && !Side.NEW) {
+                isStale = false;
+                spin(8_000_000);
+            }
+            spin(Side.NEW ? OPERATION_NS * 5 / 4 : OPERATION_NS);
+        }
+    }
+
+    /** The new side rebuilds a file that is older than 85 ms by the kernel's clock. */
+    public static class FileAge extends Base {
+        java.io.File file;
+
+        @Setup public void create() throws java.io.IOException { file = java.io.File.createTempFile("cache", ""); }
+
+        @Benchmark public void run() throws java.io.IOException {
+            if (System.currentTimeMillis() - file.lastModified() > 85 && Side.NEW) {
+                spin(15_000_000);
+                java.nio.file.Files.write(file.toPath(), new byte[8]);
+            }
+            spin(10 * OPERATION_NS);
+        }
+
+        @TearDown public void delete() { file.delete(); }
+    }
+
     /** The new side's operation grows by 4% in each second. It has one iteration, which is not sliced. */
     public static class SampledLeak extends Base {
         long calls;

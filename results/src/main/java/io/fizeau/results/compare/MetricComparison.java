@@ -192,6 +192,11 @@ public record MetricComparison(
         return verdict.isTested() && !isUnansweredShare() ? OutcomeText.change(metric, worstBound()) : "";
     }
 
+    /** Returns whether that bound lies beyond the interval, because it is that of one state of the host. */
+    boolean isBoundOfOneState() {
+        return worstBound() > ratio.high() || worstBound() < ratio.low();
+    }
+
     private double worstBound() {
         return switch (metric.better()) {
             case LOWER -> bounds.high();

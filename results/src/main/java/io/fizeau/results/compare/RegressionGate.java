@@ -97,6 +97,7 @@ public final class RegressionGate {
                 && !comparison.lacksSteadyState()
                 && !comparison.isUnansweredShare()
                 && !comparison.looksBeyondThreshold()
+                && !comparison.isBoundOfOneState()
                 && !comparison.value().isLowerBound()
                 && !comparison.value().isUncertain()
                 && !comparison.baselineValue().isUncertain();
@@ -243,7 +244,7 @@ public final class RegressionGate {
             return "the value is only a lower bound";
         }
         return comparison.changeInWords() + ", and its " + ComparisonTable.BOUND_HEADING + " of "
-                + comparison.boundText()
+                + comparison.boundText() + (comparison.isBoundOfOneState() ? ", in one state of the host," : "")
                 + " does not exclude a regression beyond "
                 + NumberFormats.percent(comparison.checks().gateThreshold())
                 + (lacksPrecision(comparison) ? neededRounds(comparison) : "");

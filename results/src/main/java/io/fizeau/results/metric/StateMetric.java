@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.HostState;
 import io.fizeau.results.run.Row;
@@ -27,6 +28,13 @@ public record StateMetric(HostState state, ForkMetric ofWholeFork, boolean isMed
                         && row.successfulForks().stream().allMatch(fork -> hasEachSlice(fork, Slices.DURATION));
             default -> false;
         });
+    }
+
+    /** Returns how exports name that state: by its core-to-core latency, or as {@code mixed}. */
+    public static String label(final Row row, final Metric metric) {
+        return stateOf(row, metric)
+                .map(state -> NumberFormats.duration(state.latencyNs()))
+                .orElse("mixed");
     }
 
     /** Returns the reader for a row's state, or the given one if there is nothing to select. */

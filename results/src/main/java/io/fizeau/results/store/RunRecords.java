@@ -5,7 +5,6 @@ import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Diagnosis;
-import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.document.ParsedNumber;
 import io.fizeau.results.grid.Contrast;
@@ -330,9 +329,7 @@ final class RunRecords {
                 finiteOrNull(score.error()),
                 textOrNull(value.metric().label()),
                 value.text(),
-                StateMetric.stateOf(row, value.metric())
-                        .map(state -> NumberFormats.duration(state.latencyNs()))
-                        .orElse("mixed"));
+                StateMetric.label(row, value.metric()));
     }
 
     private void addFork(

@@ -128,6 +128,10 @@ class HostStateTest {
 
         assertThat(exportedState(run, "p50")).containsExactly("570 ns", "570 ns");
         assertThat(exportedState(run, "p99")).containsExactly("mixed", "mixed");
+        assertThat(OutputFormat.CSV.render(RunTable.of(run), false).lines())
+                .filteredOn(line -> line.contains(",p50,"))
+                .hasSize(2)
+                .allMatch(line -> line.endsWith(",570 ns"));
     }
 
     @ParameterizedTest
@@ -175,6 +179,7 @@ class HostStateTest {
         assertThat(p50.ratio().pairs()).isEqualTo(20);
         assertThat(p50.ratio().high()).isLessThan(1.1);
         assertThat(p50.gateOutcome()).isEqualTo(expected);
+        assertThat(p50.isBoundOfOneState()).isEqualTo(expected == GateOutcome.UNDECIDED);
     }
 
     /** The next round, or the next slice, keeps the state with the given probability. */

@@ -50,7 +50,7 @@ public final class ClockAgent implements ClassFileTransformer {
         }
     }
 
-    /** Fizeau and JMH's generated loops measure with it. An idle worker of the pool passes its deadline to the kernel, and would spin. */
+    /** Fizeau and JMH's generated loops measure with it. An idle worker of the pool reads the wall clock only to end itself. */
     private static boolean needsRealClock(final String className) {
         return className.startsWith(OWN_PACKAGE)
                 || className.endsWith("_jmhTest")

@@ -32,6 +32,7 @@ public final class SliceGate implements InternalProfiler {
     private @Nullable SliceChannel channel;
     private @Nullable SliceLengths lengths;
     private long iterationCount;
+    private int measuredCount;
 
     /** Creates the gate of the fork with the given directory. Called by JMH. */
     public SliceGate(final String directory) throws IOException {
@@ -61,6 +62,9 @@ public final class SliceGate implements InternalProfiler {
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
+        // The trial's setup precedes the slices, and its teardown is in the last iteration.
+        SliceClock.watchWallClock(
+                iteration.getType() == IterationType.MEASUREMENT && ++measuredCount < iteration.getCount());
     }
 
     private void awaitTurn(final SliceChannel coordinator) throws IOException {
@@ -74,6 +78,7 @@ public final class SliceGate implements InternalProfiler {
     @Override
     public Collection<? extends Result<?>> afterIteration(
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
+        SliceClock.watchWallClock(false);
         if (iteration.getType() == IterationType.MEASUREMENT) {
             final long lengthNs = iteration.getTime().convertTo(TimeUnit.NANOSECONDS);
             if (lengths == null) {

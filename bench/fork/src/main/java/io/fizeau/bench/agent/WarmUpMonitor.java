@@ -39,6 +39,9 @@ public final class WarmUpMonitor implements InternalProfiler {
     /** With {@link #BACKGROUND}, the key of the name of one of the {@link TimerThreads}; absent if there is none. */
     public static final String TIMER_THREAD = "timerThread";
 
+    /** The key that is {@code true} if the benchmark read the wall clock in a time slice. */
+    public static final String READS_WALL_CLOCK = "readsWallClock";
+
     /** The key of the number of warm-up iterations that ran. */
     public static final String ITERATIONS = "iterations";
 
@@ -217,6 +220,7 @@ public final class WarmUpMonitor implements InternalProfiler {
         background.ifPresent(
                 cpu -> values.setProperty(BACKGROUND, Double.toString((double) cpu.totalNs() / measuredNs)));
         timerThread.ifPresent(name -> values.setProperty(TIMER_THREAD, name));
+        values.setProperty(READS_WALL_CLOCK, Boolean.toString(SliceClock.hasReadWallClock()));
         values.setProperty(DRIFT, Double.toString(drift(benchmark, result)));
         values.setProperty(RESIDENT_BYTES, peakResidentBytes > 0 ? Long.toString(peakResidentBytes) : "");
         values.setProperty(INVOCATION_NS, Long.toString(invocationNs));

@@ -61,6 +61,29 @@ class TimerThreadsTest {
         }
     }
 
+    @Test
+    void shouldFindAWorkerOfAPoolThatSleepsInItsTask() {
+        TimerThreads timers = new TimerThreads();
+        ForkJoinPool pool = new ForkJoinPool(1);
+        List<Thread> workers = new CopyOnWriteArrayList<>();
+        pool.execute(() -> {
+            workers.add(Thread.currentThread());
+            while (!pool.isShutdown()) {
+                LockSupport.parkNanos(Long.MAX_VALUE / 2);
+            }
+        });
+        try {
+            while (workers.isEmpty() || workers.get(0).getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
+
+            assertThat(timers.find()).contains(workers.get(0).getName());
+        } finally {
+            pool.shutdown();
+            threads.addAll(workers);
+        }
+    }
+
     private void start(String name, Thread.State state) {
         Thread thread = new Thread(
                 () -> {

@@ -143,6 +143,8 @@ final class JarProcess implements ForkProcess {
             notes.put(
                     Notes.UNSLICED,
                     "its thread '" + warmUp.getProperty(WarmUpMonitor.TIMER_THREAD) + "' may run a timer");
+        } else if (Boolean.parseBoolean(warmUp.getProperty(WarmUpMonitor.READS_WALL_CLOCK))) {
+            notes.put(Notes.UNSLICED, "it reads the wall clock, which goes on between slices");
         }
         notes.values().removeIf(String::isEmpty);
         return notes;

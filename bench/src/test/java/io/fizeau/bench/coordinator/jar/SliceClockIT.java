@@ -2,15 +2,16 @@ package io.fizeau.bench.coordinator.jar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.bench.agent.SliceClock;
 import io.fizeau.bench.agent.SliceExecutor;
 import io.fizeau.bench.coordinator.cli.FizeauProcess;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Date;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -21,6 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads each kind of clock in a JVM with the agent of a sliced fork. The bounds hold on a host of any speed. */
 class SliceClockIT {
@@ -32,26 +35,57 @@ class SliceClockIT {
     private Path home;
 
     @Test
-    void shouldRunEveryClockDuringIterationsAndNotBetweenThem() throws Exception {
-        try (AgentWorkspace workspace = new AgentWorkspace();
-                FizeauProcess fork = FizeauProcess.start(
-                        home,
-                        new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                workspace.sliceClockOption(),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                TwoIterations.class.getName()))) {
-            assertThat(fork.exitStatus()).as(fork.err()).isZero();
-            assertThat(fork.out().lines()).hasSize(6).allSatisfy(line -> {
-                String[] fields = line.split(":", -1);
-                long realMs = Long.parseLong(fields[2]);
+    void shouldStopTheMonotonicClockBetweenIterations() throws Exception {
+        assertThat(run(TwoIterations.class)).hasSize(3).allSatisfy(line -> {
+            String[] fields = line.split(":", -1);
+            long realMs = Long.parseLong(fields[2]);
 
-                assertThat(Long.parseLong(fields[1]))
-                        .as(line)
-                        .isBetween(2 * WORK_MS - ROUNDING_MS, realMs - PAUSE_MS + ROUNDING_MS);
-            });
+            assertThat(Long.parseLong(fields[1]))
+                    .as(line)
+                    .isBetween(2 * WORK_MS - ROUNDING_MS, realMs - PAUSE_MS + ROUNDING_MS);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"currentTimeMillis, true", "Instant, true", "Date, true", "nanoTime, false"})
+    void shouldKeepTheWallClockRealAndNoticeItsReadings(String clock, boolean isWallClock) throws Exception {
+        assertThat(run(OneReading.class, clock)).containsExactly("false", "" + isWallClock, "true");
+    }
+
+    private List<String> run(Class<?> main, String... arguments) throws Exception {
+        try (AgentWorkspace workspace = new AgentWorkspace()) {
+            List<String> command = new ArrayList<>(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    workspace.sliceClockOption(),
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    main.getName()));
+            command.addAll(List.of(arguments));
+            try (FizeauProcess fork = FizeauProcess.start(home, new ProcessBuilder(command))) {
+                assertThat(fork.exitStatus()).as(fork.err()).isZero();
+                return fork.out().lines().toList();
+            }
+        }
+    }
+
+    /** Prints whether a reading before and during a slice is noticed, and whether the wall clock has kept up with the JVM's. */
+    static final class OneReading {
+        public static void main(String[] arguments) throws Exception {
+            Callable<?> reading = switch (arguments[0]) {
+                case "currentTimeMillis" -> System::currentTimeMillis;
+                case "Instant" -> Instant::now;
+                case "Date" -> Date::new;
+                default -> System::nanoTime;
+            };
+            ExecutorService workers = new SliceExecutor(1, "test");
+            long startMs = System.currentTimeMillis();
+            workers.submit(reading).get();
+            System.out.println(SliceClock.hasReadWallClock());
+            TwoIterations.await(PAUSE_MS);
+            SliceClock.watchWallClock(true);
+            workers.submit(reading).get();
+            System.out.println(SliceClock.hasReadWallClock());
+            System.out.println(System.currentTimeMillis() - startMs >= PAUSE_MS - ROUNDING_MS);
         }
     }
 
@@ -64,11 +98,6 @@ class SliceClockIT {
             Map<String, LongSupplier> clocks = Map.of(
                     "nanoTime", () -> System.nanoTime() / 1_000_000,
                     "method reference", () -> reference.getAsLong() / 1_000_000,
-                    "currentTimeMillis", System::currentTimeMillis,
-                    "Instant",
-                            () -> Duration.between(Instant.EPOCH, Instant.now()).toMillis(),
-                    "ZonedDateTime",
-                            () -> ZonedDateTime.now(ZoneOffset.UTC).toInstant().toEpochMilli(),
                     "executor", () -> -due.getDelay(TimeUnit.MILLISECONDS));
             Map<String, Long> elapsedMs = new HashMap<>();
             ExecutorService workers = new SliceExecutor(1, "test");

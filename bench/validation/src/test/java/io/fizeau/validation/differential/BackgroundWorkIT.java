@@ -36,6 +36,8 @@ class BackgroundWorkIT extends DifferentialCases {
                 Map.entry("refresh", () -> checkRatio("Refresh -p savedPercent=20")),
                 Map.entry("long-timer", () -> checkRatio("Refresh -p percent=9 -p periodMs=685 -p isOnNewSide=true")),
                 Map.entry("ticker", () -> checkRatio("Window -p hasThread=true -p isOnNewSide=true -p percent=14")),
+                Map.entry("pool-timer", () -> checkRatio("PoolTimer")),
+                Map.entry("file-age", () -> checkRatio("FileAge")),
                 Map.entry("leak", () -> checkLeak("[.]Leak")),
                 Map.entry("sampled-leak", () -> checkLeak("SampledLeak")),
                 Map.entry("ordinary", this::checkOrdinary));
