@@ -51,11 +51,14 @@ public final class RunReader {
     public Run readResult() {
         final Run run = readAllForks();
         // The parts of a run end independently, so it has no single unfinished round.
-        if (!run.manifest().lacksRounds() || RunParts.isSubmitted(run.files())) {
+        final boolean isStoppedSweep =
+                run.manifest().sweep().isPresent() && !run.manifest().complete();
+        if (!(run.manifest().lacksRounds() || isStoppedSweep) || RunParts.isSubmitted(run.files())) {
             return run;
         }
-        final Predicate<ForkEntry> isFinished =
-                run.inFirstRounds(Math.max(1, run.manifest().rounds().finished()));
+        final Predicate<ForkEntry> isFinished = isStoppedSweep
+                ? _ -> true
+                : run.inFirstRounds(Math.max(1, run.manifest().rounds().finished()));
         final Run result = run.filter(fork -> fork.hasViolation()
                 || (fork.ok() ? isFinished.test(fork) : !fork.notes().containsKey(Notes.INTERRUPTED)));
         if (result.rows().isEmpty()) {

@@ -33,6 +33,7 @@ import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.PackedRun;
+import io.fizeau.results.run.ProjectCommit;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -126,7 +127,10 @@ final class RunRecords {
                         .sorted()
                         .collect(Collectors.joining(", "))),
                 textOrNull(String.join(" ", manifest.commandLine())),
-                textOrNull(hosts));
+                textOrNull(hosts),
+                textOrNull(manifest.project().map(ProjectCommit::commit).orElse("")),
+                instantOrNull(manifest.project().map(ProjectCommit::date).orElse("")),
+                manifest.project().map(ProjectCommit::dirty).orElse(null));
     }
 
     private void addVariant(final Variant variant) {

@@ -13,7 +13,8 @@ public enum StoreTable {
     RUNS(
             "side VARCHAR, location VARCHAR, label VARCHAR, started_at TIMESTAMP, ended_at TIMESTAMP, complete BOOLEAN, incomplete_reason VARCHAR,"
                     + " preset VARCHAR, topology VARCHAR, version VARCHAR, commit VARCHAR, host_name VARCHAR,"
-                    + " cpu VARCHAR, cpus BIGINT, kernel VARCHAR, jdk VARCHAR, command VARCHAR, hosts VARCHAR"),
+                    + " cpu VARCHAR, cpus BIGINT, kernel VARCHAR, jdk VARCHAR, command VARCHAR, hosts VARCHAR,"
+                    + " project_commit VARCHAR, project_date TIMESTAMP, project_dirty BOOLEAN"),
     /** One record per variant of a run. */
     VARIANTS("variant VARCHAR, baseline BOOLEAN, transport VARCHAR, against VARCHAR, plugins VARCHAR, java VARCHAR,"
             + " jvm_args VARCHAR, version VARCHAR, commit VARCHAR, jdk VARCHAR, collector VARCHAR,"

@@ -43,7 +43,7 @@ class CsvExportTest {
         assertThat(header(out, "runs"))
                 .isEqualTo(
                         "run,side,location,label,started_at,ended_at,complete,incomplete_reason,preset,topology,version,commit,host_name,cpu,"
-                                + "cpus,kernel,jdk,command,hosts");
+                                + "cpus,kernel,jdk,command,hosts,project_commit,project_date,project_dirty");
         assertThat(header(out, "rows"))
                 .isEqualTo(
                         "run,row,benchmark,benchmark_full,mode,variant,transport,wait_strategy,message_bytes,rate,impair,params,"

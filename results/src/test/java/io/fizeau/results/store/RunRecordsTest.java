@@ -3,15 +3,18 @@ package io.fizeau.results.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.fizeau.results.RunFolderBuilder;
 import io.fizeau.results.StoredRuns;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RunRecordsTest {
     private Map<StoreTable, List<List<Object>>> records = Map.of();
@@ -29,6 +32,25 @@ class RunRecordsTest {
         assertThat(where(StoreTable.ITERATIONS, "result", "gc.alloc.rate.norm")).hasSize(4);
         assertThat(where(StoreTable.RUNS, "jdk", "17.0.15")).hasSize(1);
         assertThat(where(StoreTable.ROWS, "jdk", "17.0.15")).hasSize(2);
+    }
+
+    @Test
+    void shouldExportTheCommitOfTheProject(@TempDir final Path folder) {
+        final RunFolderBuilder run =
+                new RunFolderBuilder(folder).transport("tcp-nio", "spinning").closed(0, "tcp-nio", 1_000);
+        run.manifest()
+                .putObject("project")
+                .put("commit", "abc")
+                .put("date", "2027-01-08T10:00:00+01:00")
+                .put("dirty", true);
+
+        records = StoreFixture.records(run.write());
+
+        assertThat(where(StoreTable.RUNS, "project_commit", "abc"))
+                .singleElement()
+                .satisfies(record -> assertThat(record)
+                        .containsEntry("project_date", Instant.parse("2027-01-08T09:00:00Z"))
+                        .containsEntry("project_dirty", true));
     }
 
     @Test

@@ -107,7 +107,7 @@ class StoredValuesIT {
 
         for (final StoreTable table : StoreTable.values()) {
             final String select =
-                    "SELECT t::VARCHAR FROM (SELECT COLUMNS(c -> c <> 'host_state') FROM %s) t WHERE run = 'jmh' ORDER BY ALL";
+                    "SELECT t::VARCHAR FROM (SELECT COLUMNS(c -> c <> 'host_state' AND c NOT LIKE 'project%%') FROM %s) t WHERE run = 'jmh' ORDER BY ALL";
             assertThat(duckDb.texts(select.formatted(files(store).of(table))))
                     .as(table.label())
                     .isEqualTo(duckDb.texts(select.formatted(stored.of(table))));

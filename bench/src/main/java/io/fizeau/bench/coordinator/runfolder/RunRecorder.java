@@ -8,6 +8,7 @@ import io.fizeau.bench.engine.RunOutcome;
 import io.fizeau.bench.engine.RunWriter;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.suite.Suites;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.ComparisonPlan;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkFinding;
@@ -277,7 +278,12 @@ public final class RunRecorder implements RunWriter {
 
     /** Writes the final manifest, and returns the outcome with any error of that write. Only this marks a run as complete. */
     public RunOutcome finish(final RunOutcome outcome) {
-        final String position = sweep == null ? "in round " + (finishedRounds + 1) : "after " + forkCount + " forks";
+        final long stepCount = forks.stream()
+                .filter(fork -> !fork.notes().containsKey(Notes.INTERRUPTED))
+                .count();
+        final String position = sweep == null
+                ? "in round " + (finishedRounds + 1)
+                : "after " + NumberFormats.pluralize(stepCount, "step");
         final String reason =
                 writeError.isEmpty() ? "interrupted " + position : "stopped " + position + ": " + writeError;
         folder.releaseSpace();

@@ -95,15 +95,17 @@ final class RateSearch {
 
     private OptionalDouble nextUncheckedBound() {
         final double highRate = isRampingUp() ? Double.NaN : upperBound();
-        if (lacksForks(highRate, 1)) {
+        if (missingForks(highRate, 1) > 0) {
             return OptionalDouble.of(highRate);
         }
-        return lacksForks(lowerBound(), forksAtLowerBound) ? OptionalDouble.of(lowerBound()) : OptionalDouble.empty();
+        return missingForks(lowerBound(), forksAtLowerBound) > 0
+                ? OptionalDouble.of(lowerBound())
+                : OptionalDouble.empty();
     }
 
-    private boolean lacksForks(final double ratePerSecond, final int forkCount) {
+    private int missingForks(final double ratePerSecond, final int forkCount) {
         final OutcomeCounts counts = countsByRate.get(ratePerSecond);
-        return counts != null && counts.warm > 0 && counts.total() - counts.warm < forkCount;
+        return counts == null || counts.warm == 0 ? 0 : Math.max(0, forkCount - counts.total() + counts.warm);
     }
 
     private OptionalDouble nextSearchedRate() {
@@ -172,7 +174,8 @@ final class RateSearch {
     /** Estimates the number of remaining steps. */
     int remainingSteps() {
         if (!isSearching()) {
-            return nextRate().isPresent() ? 1 : 0;
+            return missingForks(isRampingUp() ? Double.NaN : upperBound(), 1)
+                    + missingForks(lowerBound(), forksAtLowerBound);
         }
         final int rampUpSteps = isRampingUp() ? Math.max(1, TYPICAL_DOUBLINGS - countsByRate.size()) + stepsPerRate : 0;
         final double boundRatio =

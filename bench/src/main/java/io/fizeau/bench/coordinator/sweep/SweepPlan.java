@@ -56,7 +56,7 @@ public record SweepPlan(
     private static final int STEP_ROUND_TRIPS = 50;
 
     /** The time of a warm step besides its measurement: its lead-in, its report, and the drain of an occasional overload. */
-    private static final Duration WARM_STEP_OVERHEAD = Duration.ofMillis(1_500);
+    private static final Duration WARM_STEP_OVERHEAD = Duration.ofSeconds(1);
 
     /** Returns the configuration of a plan that {@link Plan#isSweep() is a sweep}. */
     public static SweepPlan of(final Plan plan) {

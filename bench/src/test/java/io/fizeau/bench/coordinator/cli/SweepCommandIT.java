@@ -2,6 +2,8 @@ package io.fizeau.bench.coordinator.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RunReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +78,9 @@ class SweepCommandIT {
                     .isEqualTo("UNFINISHED");
             assertThat(runFolder().resolve("histograms/000-response.hlog")).exists();
             assertThat(fizeau.out()).contains("INCOMPLETE");
+            assertThat(RunReader.read(runFolder()).rows())
+                    .flatMap(Row::forks)
+                    .allMatch(fork -> fork.entry().ok());
         }
     }
 

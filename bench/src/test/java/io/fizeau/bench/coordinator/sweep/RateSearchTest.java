@@ -66,6 +66,7 @@ class RateSearchTest {
     void shouldCheckOnlyTheBoundsOfAWarmSearchInFreshForks() {
         RateSearch search = searchedWarm(10_000);
         assertThat(search.bracket().state()).isEqualTo(RateBracket.SearchState.UNFINISHED);
+        assertThat(search.remainingSteps()).isEqualTo(1 + REPEATS);
         List<Double> fresh = new ArrayList<>();
 
         RateBracket bracket = run(search, rate -> outcomeAt(10_000, rate), fresh);
