@@ -179,7 +179,7 @@ class HostStateTest {
         assertThat(p50.ratio().pairs()).isEqualTo(20);
         assertThat(p50.ratio().high()).isLessThan(1.1);
         assertThat(p50.gateOutcome()).isEqualTo(expected);
-        assertThat(p50.isBoundOfOneState()).isEqualTo(expected == GateOutcome.UNDECIDED);
+        assertThat(p50.isBoundOfOneState()).isTrue();
     }
 
     /** The next round, or the next slice, keeps the state with the given probability. */
