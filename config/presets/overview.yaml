@@ -8,6 +8,7 @@ warmup: 600ms
 jmh: -r 600ms
 
 perSuite:
+  throughput: {jmh: -r 1500ms} # the rate of a slice varies more than its median, and late compilations weigh less
   recovery:
     transports: [tcp-nio, aeron-udp] # tcp-blocking has the same kernel TCP
     jmh: -w 100ms -r 600ms -p pattern=gap,tail

@@ -101,10 +101,8 @@ public final class OutcomeText {
 
     /** Returns how close to 1 an interval without a verdict lies, such as {@code within 13%}; empty if it is too wide to say much. */
     public static Optional<String> bound(final RatioEstimate interval) {
-        final double factor = Math.max(interval.high(), 1 / interval.low());
-        return interval.isWithin(MAX_BOUND)
-                ? Optional.of("within " + (int) Math.ceil(100 * factor - 100) + '%')
-                : Optional.empty();
+        final double size = Math.max(size(interval.low()), size(interval.high()));
+        return size <= MAX_BOUND ? Optional.of("within " + (int) Math.ceil(100 * size) + '%') : Optional.empty();
     }
 
     /** Returns a confidence level, such as {@code 95%}, given 1 minus that level. */

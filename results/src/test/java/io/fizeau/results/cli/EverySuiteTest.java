@@ -390,8 +390,8 @@ class EverySuiteTest {
                     int percent = Integer.parseInt(comparison.outcomeText().replaceAll("\\D", ""));
                     assertThat(excludesOne).isFalse();
                     assertThat(percent).isLessThanOrEqualTo(15);
-                    assertThat(interval.isWithin(percent / 100.0)).isTrue();
-                    assertThat(interval.isWithin((percent - 1) / 100.0)).isFalse();
+                    assertThat(100 * Math.max(1 - interval.low(), interval.high() - 1))
+                            .isBetween(percent - 1.0, (double) percent);
                 } else if (comparison.outcomeText().matches("unclear \\(.* to .*")) {
                     assertThat(comparison.outcomeText())
                             .matches(
