@@ -74,7 +74,7 @@ class EarlierReleasesTest {
     @Test
     void shouldFindTheStagesOfARunThatStoredNoScenarios() {
         Run tuning = RunReader.read(STORED.resolve("manifest-5.zip"));
-        Run overview = RunReader.read(Path.of("reference/overview.zip"));
+        Run overview = RunReader.read(STORED.resolve("manifest-6.zip"));
 
         assertThat(tuning.filter(tuning.inFirstRounds(0)).rows())
                 .isNotEmpty()
