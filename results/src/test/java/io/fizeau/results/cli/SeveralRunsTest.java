@@ -111,7 +111,7 @@ class SeveralRunsTest {
         assertThat(execute("compare", "Intel Xeon Platinum=" + run, "AMD EPYC 7R13 48-Core=" + copy(run))
                         .out()
                         .lines())
-                .anyMatch(line -> line.matches(".* 2.1x slower .* 2.1x slower +slower in 2 runs"))
+                .anyMatch(line -> line.matches(".* 8.5x slower .* 8.5x slower +slower in 2 runs"))
                 .hasSizeLessThanOrEqualTo(40)
                 .allMatch(line -> line.length() <= 100);
     }

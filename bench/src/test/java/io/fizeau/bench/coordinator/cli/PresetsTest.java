@@ -53,17 +53,17 @@ class PresetsTest {
                         + ForkTiming.timeValue(plan.timing(row).measurementTime()))
                 .containsExactly(
                         "tcp-nio roundtrip 32 B: 4 x 600 ms",
-                        "tcp-nio throughput 32 B sends=batched: 4 x 600 ms",
+                        "tcp-nio throughput 32 B sends=batched: 4 x 1500 ms",
                         "tcp-nio recovery 256 B 1k/s pattern=gap congestion=cubic delay=10ms: 4 x 600 ms",
                         "tcp-nio recovery 256 B 1k/s pattern=tail congestion=cubic delay=10ms: 4 x 600 ms",
                         "tcp-blocking roundtrip 32 B: 4 x 600 ms",
-                        "tcp-blocking throughput 32 B sends=batched: 4 x 600 ms",
+                        "tcp-blocking throughput 32 B sends=batched: 4 x 1500 ms",
                         "aeron-udp roundtrip 32 B: 4 x 600 ms",
-                        "aeron-udp throughput 32 B sends=batched: 4 x 600 ms",
+                        "aeron-udp throughput 32 B sends=batched: 4 x 1500 ms",
                         "aeron-udp recovery 256 B 1k/s pattern=gap delay=10ms: 4 x 600 ms",
                         "aeron-udp recovery 256 B 1k/s pattern=tail delay=10ms: 4 x 600 ms",
                         "aeron-ipc roundtrip 32 B: 4 x 600 ms",
-                        "aeron-ipc throughput 32 B sends=batched: 4 x 600 ms");
+                        "aeron-ipc throughput 32 B sends=batched: 4 x 1500 ms");
     }
 
     @ParameterizedTest

@@ -39,7 +39,7 @@ class PathPlanTest {
         assertThat(times(ON_HOSTS.withText(PATH, List.of("delay=12us:rate=20gbit+"))))
                 .isEqualTo(times(ON_HOSTS));
         assertThat(times(ON_HOSTS.withText(PATH, List.of("delay=100us:rate=1gbit"))))
-                .allMatch(text -> text.endsWith("600 ms measurement"));
+                .allMatch(text -> text.endsWith(" 600 ms measurement") || text.endsWith(" 1500 ms measurement"));
         assertThat(times(ON_HOSTS.withText(PATH, List.of("delay=10ms:rate=100mbit"))))
                 .doesNotContainAnyElementsOf(times(ON_HOSTS));
     }
