@@ -47,7 +47,7 @@ _TEXT_COLUMNS = """run side label jdk commit location name title scenario suite 
     description latency kind variant transport impair limited_by wait_strategy choice reference condition against
     java plugins collector client_jvm server_jvm incomplete_reason preset topology host_name cpu kernel command hosts
     params warnings workload transport_name transport_options top_layer congestion link_without_loss evidence colour
-    server_jvm_args severity details better verdict state reason version""".split()
+    server_jvm_args severity details better verdict state reason version host_state project_commit""".split()
 # The columns whose type depends on their table.
 _TYPES = {"effects": {"value": str}, "variants": {"baseline": bool}}
 
@@ -120,7 +120,8 @@ class _Export:
         if process.returncode != 0 and (count == 0 or _lacks_named_run(process.stderr, arguments)):
             raise _launcher.FizeauError(process.stderr.replace(f"{self.directory}: ", "").strip())
         _warn(process.stderr, stacklevel=4)
-        self.runs = self.table("runs").assign(started_at=_times, ended_at=lambda runs: _times(runs, "ended_at"))
+        runs = self.table("runs")
+        self.runs = runs.assign(**{name: _times(runs, name) for name in ("started_at", "ended_at", "project_date")})
         self.units = {"started_at": "date", "link_delay_ns": "ns", "link_loss_percent": "%", "link_bits_per_s": "bit/s"}
         parameters = self._parameters()
         self.parameters = list(parameters.columns.drop(_KEY))
@@ -166,7 +167,7 @@ def _declared(params: str) -> frozenset:
     return frozenset((key, value) for key, value in json.loads(params).items() if key != "jmh.mode")
 
 
-def _times(runs: pd.DataFrame, column: str = "started_at") -> pd.Series:
+def _times(runs: pd.DataFrame, column: str) -> pd.Series:
     return pd.to_datetime(runs[column].map(pd.Timestamp), utc=True)
 
 

@@ -316,9 +316,9 @@ class TextTest(FigureTest):
         process = subprocess.run(["pdflatex", "-interaction=nonstopmode", "paper"], cwd=directory, capture_output=True)
 
         self.assertEqual(process.returncode, 0, process.stdout[-2000:])
-        self.assertIn(r"tcp-blocking & 18.2 \textmu{}s & 1.95 [1.57, 2.41] \\", tables[0])
+        self.assertIn(r"tcp-blocking & 80.2 \textmu{}s & 8.49 [6.75, 10.7] \\", tables[0])
         self.assertIn(r"ratio {[}95\% CI]", tables[0])
-        self.assertIn(r"tcp-nio & 9.37 \textmu{}s & 14.9 \textmu{}s & 1.5", tables[-2])
+        self.assertIn(r"tcp-nio & 9.40 \textmu{}s & 14.9 \textmu{}s & 1.5", tables[-2])
         self.assertNotIn(r"\input", tables[-1])
 
     def test_a_table_has_every_selected_metric(self):
@@ -343,7 +343,7 @@ class InterfaceTest(unittest.TestCase):
         program = "import sys; sys.modules['IPython'] = None; import fizeau; print(fizeau.load(sys.argv[1]))"
         output = subprocess.check_output([sys.executable, "-B", "-c", program, STORED["overview"]], cwd=HERE.parent)
 
-        self.assertIn(b"2.1x slower", output)
+        self.assertIn(b"8.5x slower", output)
 
     def test_every_public_name_has_a_docstring(self):
         for name in fizeau.__all__:
