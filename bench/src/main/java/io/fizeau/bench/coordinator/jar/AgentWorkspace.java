@@ -60,6 +60,7 @@ final class AgentWorkspace implements AutoCloseable {
             PortableCompilers.class,
             ProfileWindow.class,
             SliceChannel.class,
+            SliceClock.class, // for an unsliced fork, which lacks the boot class path
             SliceExecutor.class,
             SliceGate.class,
             SliceLengths.class,

@@ -71,12 +71,13 @@ class SliceClockIT {
     /** Prints whether a reading before and during a slice is noticed, and whether the wall clock has kept up with the JVM's. */
     static final class OneReading {
         public static void main(String[] arguments) throws Exception {
-            Callable<?> reading = switch (arguments[0]) {
+            Runnable read = switch (arguments[0]) {
                 case "currentTimeMillis" -> System::currentTimeMillis;
                 case "Instant" -> Instant::now;
                 case "Date" -> Date::new;
                 default -> System::nanoTime;
             };
+            Callable<Void> reading = TwoIterations.iteration(read, () -> {});
             ExecutorService workers = new SliceExecutor(1, "test");
             long startMs = System.currentTimeMillis();
             workers.submit(reading).get();
