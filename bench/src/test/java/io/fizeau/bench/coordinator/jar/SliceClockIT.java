@@ -71,13 +71,16 @@ class SliceClockIT {
     /** Prints whether a reading before and during a slice is noticed, and whether the wall clock has kept up with the JVM's. */
     static final class OneReading {
         public static void main(String[] arguments) throws Exception {
-            Runnable read = switch (arguments[0]) {
+            Callable<?> read = switch (arguments[0]) {
                 case "currentTimeMillis" -> System::currentTimeMillis;
                 case "Instant" -> Instant::now;
                 case "Date" -> Date::new;
                 default -> System::nanoTime;
             };
-            Callable<Void> reading = TwoIterations.iteration(read, () -> {});
+            Callable<Void> reading = () -> {
+                read.call();
+                return null; // a worker takes any other value for JMH's result
+            };
             ExecutorService workers = new SliceExecutor(1, "test");
             long startMs = System.currentTimeMillis();
             workers.submit(reading).get();
