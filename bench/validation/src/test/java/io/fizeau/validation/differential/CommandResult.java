@@ -57,11 +57,7 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
                     .min(Comparator.comparingInt(Path::getNameCount))
                     .orElseThrow(() -> new AssertionError(text))
                     .getParent();
-            return new CommandResult(
-                    folder,
-                    text,
-                    new ObjectMapper().readTree(execute(home, "show", folder.toString(), "--format=json")),
-                    Map.of());
+            return new CommandResult(folder, text, table(home, folder), Map.of());
         }
     }
 
@@ -104,6 +100,14 @@ record CommandResult(Path folder, String text, JsonNode table, Map<String, Strin
                 .path(label)
                 .path("score")
                 .asDouble(Double.NaN);
+    }
+
+    private static JsonNode table(Path home, Path folder) throws IOException, InterruptedException {
+        try (FizeauProcess show =
+                FizeauProcess.start(home, FizeauProcess::withDefaultJit, "show", folder.toString(), "--format=json")) {
+            show.exitStatus(); // a failed fork makes it 1
+            return new ObjectMapper().readTree(show.out());
+        }
     }
 
     private static String execute(Path home, String... arguments) throws IOException, InterruptedException {
