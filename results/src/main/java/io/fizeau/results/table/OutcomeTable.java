@@ -26,6 +26,7 @@ import io.fizeau.results.validity.FindingKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ final class OutcomeTable {
     private final SuiteDescriptor suite;
     private final List<ScenarioMember> members;
     private final Map<String, String> sharedQualifiers;
+    private final Map<String, Boolean> isNamedByMetric = new HashMap<>();
     private final List<GridColumn> columns = new ArrayList<>();
     private final List<Function<ScenarioMember, String>> cellFormatters = new ArrayList<>();
 
@@ -422,12 +424,13 @@ final class OutcomeTable {
             parts.set(0, text + " vs " + name(scenario.member(lead.get().baseline())));
         }
         for (final MetricComparison other : evaluation.comparisons(member)) {
-            final boolean isSelected = evaluation
-                            .checks()
-                            .selectedMetrics()
-                            .contains(other.metric().id())
-                    && !other.metric().id().equals(lead.get().metric().id());
-            if (other.verdict().isDifference() && (isSelected || !isRedundant(other, lead.get()))) {
+            final String id = other.metric().id();
+            if (id.equals(lead.get().metric().id())) {
+                continue;
+            }
+            final boolean isSelected = evaluation.checks().selectedMetrics().contains(id);
+            if (other.verdict().isDifference()
+                    && (isSelected || isNamedByMetric.computeIfAbsent(id, any -> isNamed(other.metric())))) {
                 parts.add(other.metric().label() + ' ' + other.changeInWords());
             } else if (isSelected) {
                 parts.add(other.metric().label() + ' ' + other.outcomeText());
@@ -446,6 +449,21 @@ final class OutcomeTable {
 
     Optional<MetricComparison> leadComparison(final ScenarioMember member) {
         return evaluation.comparison(member, evaluation.leadMetric(evaluation.scenario(member.key())));
+    }
+
+    /**
+     * Returns whether the outcomes name the differences in a metric. All rows of a suite do if one has a difference that is not
+     * redundant, because a reader takes an omission beside that row for "no difference". A chart has only one of the scenarios.
+     */
+    private boolean isNamed(final Metric metric) {
+        return evaluation.scenarios().stream()
+                .filter(scenario -> scenario.suite().equals(suite))
+                .flatMap(scenario -> scenario.members().stream())
+                .anyMatch(member -> evaluation
+                        .comparison(member, metric)
+                        .filter(comparison -> comparison.verdict().isDifference())
+                        .flatMap(comparison -> leadComparison(member).filter(lead -> !isRedundant(comparison, lead)))
+                        .isPresent());
     }
 
     /** Returns whether a difference only repeats that of the lead metric: it is not a regression that is twice as large. */

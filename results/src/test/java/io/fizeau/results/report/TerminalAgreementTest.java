@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,25 @@ class TerminalAgreementTest {
 
         assertThat(svg(run).replaceAll("</text>\n<text[^>]*>", " ")).containsPattern("faster[^<]*; p99 [^<]*slower");
         assertThat(html(run)).containsPattern("<tr class=\"bad\"><td[^>]*> *new<");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5, 0", "5, 2"})
+    void shouldNameAWorseTailInEveryRowOfASuiteOrInNone(double tailRatio, int count) {
+        SuiteRunBuilder builder = new SuiteRunBuilder(folder).rounds(6);
+        Map.of("32", 3.0, "64", tailRatio)
+                .forEach((bytes, ratio) -> builder.row(StoredSuites.ROUND_TRIP, Map.of("messageBytes", bytes), 1)
+                        .row(
+                                StoredSuites.ROUND_TRIP,
+                                Map.of("messageBytes", bytes, "transport", "udp"),
+                                metric -> metric.equals(Metrics.P99) ? ratio : 2));
+        Path run = builder.write();
+
+        assertThat(List.of(RunResults.read(run).summaryText(), svg(run)))
+                .allSatisfy(text -> assertThat(Pattern.compile("p99 [\\d.]+x slower")
+                                .matcher(text)
+                                .results())
+                        .hasSize(count));
     }
 
     @Test
