@@ -19,6 +19,7 @@ public final class OutcomeText {
     /** The factor from which a change is a multiple instead of a percentage of the baseline. */
     private static final double MIN_FACTOR = 1.5;
 
+    private static final double MIN_CHANGE = 0.0005;
     private static final double MAX_FACTOR = 1_000;
     private static final double MAX_BOUND = 0.15;
     private static final Set<String> SPEED_UNITS = Set.of("ns", "us", "ms", "s", "ns/op", "1/s", "MB/s", "Mbit/s");
@@ -58,8 +59,10 @@ public final class OutcomeText {
                 "no verdict (needs " + Verdict.MIN_ROUNDS + " rounds"
                         + (interval.pairs() > 0 ? ", has " + interval.pairs() : "") + ')';
             case RUN_CONFOUNDED ->
-                "ratio " + comparison.ratioText()
-                        + (comparison.design() == ComparisonDesign.RUNS ? " (a side has one run with a value)" : "");
+                untestedChange(metric, comparison.reportedRatio())
+                        + (comparison.design() == ComparisonDesign.RUNS
+                                ? " (a side has one run with a value)"
+                                : " (" + comparison.verdict().label() + ')');
             default ->
                 comparison.verdict().hasRemedy()
                         ? "no verdict (" + comparison.verdict().label() + ')'
@@ -118,6 +121,11 @@ public final class OutcomeText {
     /** Returns a ratio in words, without its interval. */
     public static String change(final Metric metric, final double ratio) {
         return amount(ratio) + ' ' + word(metric, ratio);
+    }
+
+    /** Returns a ratio without a verdict in words. Unlike one with a verdict, it may round to no change. */
+    public static String untestedChange(final Metric metric, final double ratio) {
+        return Math.abs(ratio - 1) < MIN_CHANGE ? "equal" : change(metric, ratio);
     }
 
     /** Returns the range of two ratios in words. */

@@ -59,6 +59,7 @@ final class RunComparisons {
                 : comparisons;
         final List<ManifestDifference> allDifferences = new ArrayList<>(JvmDifferences.of(matcher.pairings()));
         allDifferences.addAll(differences);
+        allDifferences.sort(ManifestDifference.SETUP_FIRST);
         final List<String> errors = matcher.pairings().isEmpty() ? List.of() : metricSelector.errors();
         return new RunComparison(base, candidate, design, reported, allDifferences, errors, matcher.refusals());
     }
@@ -126,6 +127,7 @@ final class RunComparisons {
                 differences.add(new ManifestDifference(name, baseValue, candidateValue));
             }
         }
+        differences.sort(ManifestDifference.SETUP_FIRST);
         return differences;
     }
 

@@ -94,7 +94,7 @@ final class MultiRunDocument {
                     hasRatios
                             ? Phrases.joinNonEmpty(
                                     " ",
-                                    "In parentheses: the ratio to "
+                                    "In parentheses: compared with "
                                             + runs.get(0).name() + '.',
                                     SINGLE_RUN_NOTE,
                                     marks)
@@ -365,6 +365,7 @@ final class MultiRunDocument {
         final List<RunComparison> all = evaluation.sideComparisons();
         final List<String> fields = all.stream()
                 .flatMap(sides -> sides.differences().stream())
+                .sorted(ManifestDifference.SETUP_FIRST)
                 .map(ManifestDifference::field)
                 .distinct()
                 .toList();

@@ -4,6 +4,7 @@ import io.fizeau.results.compare.ComparisonSide;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.MultiRunEvaluation;
 import io.fizeau.results.compare.NamedRun;
+import io.fizeau.results.compare.OutcomeText;
 import io.fizeau.results.compare.RunComparison;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.compare.ScenarioMember;
@@ -12,7 +13,6 @@ import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
@@ -212,7 +212,9 @@ public final class MultiRunTable implements CommandOutput {
                 .with("verdict", (Double.isNaN(ratio) ? Verdict.NO_RATIO : Verdict.NOT_TESTED).name())
                 .with(
                         "outcome",
-                        Double.isNaN(ratio) ? Verdict.NO_RATIO.label() : "ratio " + NumberFormats.significant(ratio));
+                        Double.isNaN(ratio)
+                                ? Verdict.NO_RATIO.label()
+                                : OutcomeText.untestedChange(value.metric(), ratio));
     }
 
     /** Returns the geometric mean of the valid rates of a side. */

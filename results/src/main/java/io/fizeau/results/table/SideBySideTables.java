@@ -2,6 +2,7 @@ package io.fizeau.results.table;
 
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.NamedRun;
+import io.fizeau.results.compare.OutcomeText;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
@@ -19,7 +20,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -258,11 +258,10 @@ final class SideBySideTables {
     private String ratioToFirst(final List<Cell> cells) {
         return hasRanges || cells.isEmpty() || Double.isNaN(cells.get(0).ratioToFirst())
                 ? ""
-                : '(' + shortRatio(cells.get(0).ratioToFirst()) + ')';
-    }
-
-    private static String shortRatio(final double ratio) {
-        return ratio >= 0.1 && ratio < 1 ? String.format(Locale.ROOT, "%.2f", ratio) : NumberFormats.significant(ratio);
+                : '('
+                        + OutcomeText.untestedChange(
+                                cells.get(0).value().metric(), cells.get(0).ratioToFirst())
+                        + ')';
     }
 
     private static String pairedRatio(final List<Cell> cells) {
@@ -280,7 +279,7 @@ final class SideBySideTables {
         }
         return isUnclear(best) || best.verdict().isDifference()
                 ? best.changeInWords() + (isUnclear(best) ? UNCLEAR_MARK : "")
-                : best.verdictText() + " (" + shortRatio(best.reportedRatio()) + ')';
+                : best.verdictText() + " (" + OutcomeText.untestedChange(best.metric(), best.reportedRatio()) + ')';
     }
 
     /** Returns whether there is a ratio without a verdict, which the table of a run calls unclear too. */

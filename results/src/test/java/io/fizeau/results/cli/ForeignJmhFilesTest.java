@@ -72,7 +72,7 @@ class ForeignJmhFilesTest {
         for (final List<Path> sides : List.of(List.of(both, one), List.of(one, both))) {
             assertThat(execute("compare", sides.get(0), sides.get(1))).isZero();
             assertThat(out.toString())
-                    .containsPattern("jmh.mode=avgt +[\\d.]+ ns +[\\d.]+ ns \\([\\d.]+\\)\n")
+                    .containsPattern("jmh.mode=avgt +[\\d.]+ ns +[\\d.]+ ns \\(2.0x (slow|fast)er\\)\n")
                     .containsPattern("jmh.mode=thrpt +(- +[\\d.]+/s|[\\d.]+/s +-)\n");
         }
     }

@@ -78,8 +78,40 @@ class SeveralRunsTest {
 
         assertThat(outcome.status()).isZero();
         assertThat(outcome.out())
-                .containsPattern("tcp-nio +10.0 us .*20.0 us \\(2.00\\) .*30.0 us \\(3.00\\)")
-                .containsPattern("2.0x slower .*2.0x slower .*10% slower\\? +slower in 2 runs,\\s+unclear in 1 run");
+                .containsPattern("tcp-nio +10.0 us .*20.0 us \\(2.0x slower\\) .*30.0 us \\(3.0x slower\\)")
+                .containsPattern("2.0x slower .*2.0x slower .*10% slower\\?")
+                .contains("slower in 2 runs, unclear in 1 run");
+    }
+
+    @Test
+    void shouldCallALongerTimeAndALowerRateSlower() throws IOException {
+        Path a = builder("a", 10_000, 2, 0).oneWay(0, "udp", "batched", 2e6).write();
+        Path b = builder("b", 20_000, 1, 0).oneWay(0, "udp", "batched", 1e6).write();
+
+        assertThat(execute("compare", a, b).out())
+                .contains("20.0 us (2.0x slower)", "20.0 us (equal)", "1.00M/s (2.0x slower)");
+        assertThat(records("between", a, b))
+                .filteredOn(record -> record.path("lead").asBoolean())
+                .extracting(record -> record.path("outcome").asString())
+                .containsExactlyInAnyOrder(
+                        "2.0x slower (not interleaved)", "equal (not interleaved)", "2.0x slower (not interleaved)");
+    }
+
+    @Test
+    void shouldListAnotherCpuBeforeAllOtherDifferences() {
+        Path[] runs = new Path[3];
+        for (int i = 0; i < runs.length; i++) {
+            RunFolderBuilder builder = builder("r" + i, 10_000 + i, 2, 0);
+            for (String library : List.of("a", "b", "c", "d", "e")) {
+                builder.manifest().withObjectProperty("build").put(library, "1." + i);
+            }
+            builder.manifest().withObjectProperty("host").put("cpuModel", i < 2 ? "Xeon" : "EPYC");
+            runs[i] = builder.write();
+        }
+
+        assertThat(execute("compare", runs[0], runs[1], runs[2]).out()).containsPattern("differs +host.cpuModel, ");
+        assertThat(execute("compare", runs[0], runs[2], "--all").out())
+                .containsPattern("differs +host.cpuModel: Xeon -> EPYC");
     }
 
     @Test
@@ -196,8 +228,8 @@ class SeveralRunsTest {
         assertThat(outcome.status()).isZero();
         assertThat(outcome.out())
                 .contains("slower in 2 runs", "topology LOOPBACK in a")
-                .doesNotContain("(9.00)");
-        assertThat(execute("compare", a, b, "--force").out()).contains("(9.00)");
+                .doesNotContain("(9.0x slower)");
+        assertThat(execute("compare", a, b, "--force").out()).contains("(9.0x slower)");
         assertThat(execute("compare", a, b, "--format=csv").errors()).hasSize(1);
         assertThat(execute("compare", a, b, "--fail-on-regression").status()).isEqualTo(ExitStatus.BAD_INPUT);
     }
@@ -252,9 +284,9 @@ class SeveralRunsTest {
 
         assertThat(texts)
                 .allSatisfy(text -> assertThat(text.replaceAll("\\s+", " "))
-                        .contains("1.30")
+                        .contains("30% slower")
                         .containsOnlyOnce("no verdict")
-                        .doesNotContain("CI", "MDE", "rank p", "confounded", "slower")
+                        .doesNotContain("CI", "MDE", "rank p", "confounded", "slower in")
                         .doesNotContainPattern("\\d\\.\\d+-\\d"));
         assertThat(html).contains("<svg").doesNotContain(" in the same run");
         List<String> statistics =
@@ -266,7 +298,7 @@ class SeveralRunsTest {
         List<String> csv = execute(with(command, "--format=csv")).out().lines().toList();
         List<String> header = List.of(csv.get(0).split(",", -1));
         List<String> last = List.of(csv.get(csv.size() - 1).split(",", -1));
-        assertThat(last.get(header.indexOf("outcome"))).isEqualTo("ratio 1.30");
+        assertThat(last.get(header.indexOf("outcome"))).isEqualTo("30% slower (not interleaved)");
         assertThat(statistics).allMatch(name -> last.get(header.indexOf(name)).isEmpty());
     }
 
