@@ -70,7 +70,7 @@ final class CapacitySection {
                 rates.add(new ChartSeries(
                         "capacity",
                         Palette.NEUTRAL,
-                        SeriesKind.MODEL,
+                        SeriesKind.AREA,
                         points(samples, binMs, (sample, ms) -> mbit(sample.capacityBytes(), ms))));
             }
             final String name = member.name() + (evaluation.validity(member).isValid() ? "" : " (invalid)");
@@ -104,7 +104,7 @@ final class CapacitySection {
                                 rates)
                         .above(new Chart(
                                 "capacity",
-                                "Queueing delay.",
+                                scenario.fullTitle() + ": queueing delay over time.",
                                 "The mean time in the bottleneck of the packets that left it.",
                                 time,
                                 new ChartAxis("queueing delay", AxisUnit.TIME, AxisScale.LINEAR),

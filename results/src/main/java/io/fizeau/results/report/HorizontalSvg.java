@@ -321,8 +321,8 @@ final class HorizontalSvg {
     private static String mark(final SeriesKind kind, final long x, final long y) {
         return "M" + x + ' ' + y
                 + switch (kind) {
-                    case MODEL, REFERENCE -> "m0-8v16";
-                    case BARS, INTERVALS -> "m-6 0h12";
+                    case MODEL, MARKER, REFERENCE -> "m0-8v16";
+                    case BARS, INTERVALS, AREA -> "m-6 0h12";
                     case MEASURED, ERRORBARS, POINTS, EVENTS -> "h0";
                 };
     }
@@ -331,8 +331,8 @@ final class HorizontalSvg {
         return switch (kind) {
             case EVENTS -> "stroke-width=\"5\" stroke-linecap=\"round\" opacity=\"0.5\"";
             case MODEL -> "stroke-width=\"2.5\"";
-            case REFERENCE -> "stroke-width=\"1.5\"";
-            case BARS, INTERVALS -> "stroke-width=\"13\"";
+            case MARKER, REFERENCE -> "stroke-width=\"1.5\"";
+            case BARS, INTERVALS, AREA -> "stroke-width=\"13\"";
             case MEASURED, ERRORBARS, POINTS -> "stroke-width=\"9\" stroke-linecap=\"round\"";
         };
     }

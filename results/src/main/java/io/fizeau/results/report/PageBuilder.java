@@ -45,7 +45,7 @@ final class PageBuilder {
     private void group(final ChartGroup group) {
         switch (group.display()) {
             case OPEN -> group.charts().forEach(this::chart);
-            case PANELS -> horizontal(group.charts().get(0).title(), group.charts());
+            case PANELS -> horizontal(group.charts(), "");
             case CHOICE -> choice(group.charts());
             case COLLAPSED -> details(group.summary(), () -> group.charts().forEach(this::chart));
             case OMITTED -> {}
@@ -71,11 +71,21 @@ final class PageBuilder {
     }
 
     /** Adds both layouts of horizontal charts; the style sheet shows the one that fits. */
-    private void horizontal(final String title, final List<Chart> panels) {
+    private void horizontal(final List<Chart> panels, final String caption) {
+        openFigure("", panels.get(0).title(), caption);
         body.append("<div class=\"horizontal\">")
-                .append(new HorizontalSvg(false).add(title, panels).element("class=\"beside\""))
-                .append(new HorizontalSvg(true).add(title, panels).element("class=\"above\""))
-                .append("</div>\n");
+                .append(new HorizontalSvg(false).add("", panels).element("class=\"beside\""))
+                .append(new HorizontalSvg(true).add("", panels).element("class=\"above\""))
+                .append("</div></figure>\n");
+    }
+
+    private void openFigure(final String attributes, final String title, final String caption) {
+        body.append("<figure")
+                .append(attributes)
+                .append("><figcaption>")
+                .append(HtmlText.element("strong", title))
+                .append(caption.isEmpty() ? "" : ' ' + HtmlText.escape(caption))
+                .append("</figcaption>");
     }
 
     void subtitle(final String text) {
@@ -260,23 +270,24 @@ final class PageBuilder {
         if (!chart.isDrawable()) {
             return;
         }
-        body.append(chart.isHorizontal() ? "<figure>" : "<figure data-chart=\"" + charts.size() + "\">");
-        body.append("<figcaption>");
-        body.append(HtmlText.element("strong", chart.title()));
-        body.append(chart.caption().isEmpty() ? "" : ' ' + HtmlText.escape(chart.caption()));
-        body.append("</figcaption>");
         if (chart.isHorizontal()) {
-            horizontal("", List.of(chart));
-            body.append("</figure>\n");
+            horizontal(List.of(chart), chart.caption());
             return;
         }
+        plot(chart, "");
+        chart.below().filter(Chart::isDrawable).ifPresent(panel -> plot(panel, " data-below"));
+    }
+
+    private void plot(final Chart chart, final String attributes) {
+        openFigure(" data-chart=\"" + charts.size() + '"' + attributes, chart.title(), chart.caption());
         body.append("<div class=\"plot\" tabindex=\"0\" role=\"group\" aria-label=\"")
-                .append(HtmlText.escape(
-                        "Chart: " + chart.title() + ". The arrow keys show the values; a table follows."))
+                .append(
+                        HtmlText.escape(
+                                "Chart: " + chart.title()
+                                        + ". The arrow keys show the values, plus and minus zoom, and 0 resets the zoom; a table follows."))
                 .append("\"></div><div class=\"legend\"></div>");
         body.append("<details><summary>as a table</summary></details></figure>\n");
         charts.add(chart.withoutPanel());
-        chart.below().ifPresent(this::chart);
     }
 
     List<Chart> charts() {

@@ -26,7 +26,7 @@ final class PageTemplate {
 
     static String page(final String title, final String generator, final PageBuilder content) {
         final String chartLibrary = resource(UPLOT + "dist/uPlot.iife.min.js");
-        final String script = resource("tools.js") + resource("report.js");
+        final String script = resource("axes.js") + resource("tools.js") + resource("report.js");
         return fill(
                 resource("report.html"),
                 Map.ofEntries(

@@ -16,6 +16,10 @@ public enum SeriesKind {
     INTERVALS,
     /** Bars from 0. Those with equal x are stacked. */
     BARS,
+    /** The limit of the other series, as the shaded area below a line. */
+    AREA,
+    /** A vertical line from the first point to the last, which have the same x. The name and the last note label it. */
+    MARKER,
     /** A straight line across the chart at the y of each point. */
     REFERENCE
 }

@@ -1,7 +1,6 @@
 'use strict';
-// Renders each chart of the JSON in #data into the figure whose data-chart attribute has its index. uPlot sees only
-// linear scales: this script transforms the values of logarithmic axes, and inverts the transform for labels.
-// Horizontal charts are already in the page, as SVG.
+// Renders each chart of the JSON in #data into the figure whose data-chart attribute has its index. Horizontal charts are
+// already in the page, as SVG.
 (() => {
   const DASHES = [[], [7, 4], [10, 3, 2, 3], [14, 5], [4, 2]];
   const DOTS = [2, 3];
@@ -23,93 +22,12 @@
     .forEach(axis => { axis.unit = 'rate'; });
   const dashOf = line => ['measured', 'errorbars'].includes(line.kind) ? DASHES[line.style % DASHES.length]
     : line.kind === 'model' ? [3, 4] : [];
+  // The cursor and the table step through the other lines only.
+  const isAnnotation = line => ['reference', 'intervals', 'marker'].includes(line.kind);
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const plots = [];
   // The size of the charts on paper or in an image, where they have light colours; null on the screen.
   let fixedSize = null;
-
-  // Formats numbers as the tables do: three significant digits and a scaled unit.
-  const formatNumber = v => {
-    const text = v.toPrecision(3);
-    return text.includes('e') ? String(Number(text)) : text;
-  };
-  const formatScaled = (v, units) => {
-    const rounded = Math.abs(Number(v.toPrecision(3)));
-    const [, name, size] = units.find(([threshold]) => rounded >= threshold) || units[units.length - 1];
-    return formatNumber(v / size) + name;
-  };
-  const FORMAT = {
-    time: v => v === 0 ? '0 ns' : formatScaled(v, [[1e9, ' s', 1e9], [1e6, ' ms', 1e6], [1e3, ' us', 1e3], [1, ' ns', 1]]),
-    count: v => v === 0 ? '0' : formatScaled(v, [[1e9, 'G', 1e9], [1e6, 'M', 1e6], [1e4, 'k', 1e3], [1, '', 1]]),
-    // Near 100, the digits that matter are those of the rest.
-    percent: v => Number(v > 99 && v < 100 ? v.toFixed(1 - Math.floor(Math.log10(100 - v))) : v.toPrecision(3)) + ' %',
-    // An offered rate has up to four digits.
-    rate: v => v >= 1e6 ? Number((v / 1e6).toPrecision(4)) + 'M' : v >= 1e4 ? Number((v / 1e3).toPrecision(4)) + 'k' : String(Number(v.toPrecision(4))),
-    bytes: v => v === 0 ? '0 B' : formatScaled(v, [[1e9, ' GB', 1e9], [1e6, ' MB', 1e6], [1e4, ' kB', 1e3], [1, ' B', 1]]),
-    mbit: formatNumber,
-    ratio: formatNumber,
-    // A size of 1024 B is not 1020. The inverse of a log scale has rounding errors.
-    number: v => Math.abs(v - Math.round(v)) < 1e-6 ? String(Math.round(v)) : formatNumber(v),
-  };
-  // The tick of a measured x value is exact. Those of y are round, and must fit the margin.
-  const yTickUnit = (unit, ticks) => unit === 'number' && ticks.some(v => Math.abs(v) >= 1e5) ? 'count' : unit;
-  const formatTick = (unit, v) => FORMAT[unit](v).replace(/(\.\d*?)0+(?=\D|$)/, '$1').replace(/\.(?=\D|$)/, '');
-  // Axis label suffixes. Other quantities have their unit on each tick instead.
-  const UNITS = {count: '1/s', rate: '1/s', mbit: 'Mbit/s'};
-
-  const SCALES = {
-    linear: {to: v => v, from: v => v},
-    names: {to: v => v, from: v => v},
-    log: {to: Math.log10, from: v => 10 ** v},
-    percentile: {to: q => -Math.log10(1 - q / 100), from: v => 100 * (1 - 10 ** -v)},
-  };
-
-  // Returns the tick positions in transformed coordinates.
-  const splits = (scale, positions, names) => (u, axis, min, max) => {
-    const maxTicks = (axis === 0 ? u.bbox.width / 70 : u.bbox.height / 34) / devicePixelRatio;
-    if (scale === 'percentile') {
-      const ticks = [0, Math.log10(2)];
-      for (let decade = 1; decade <= max; decade++) ticks.push(decade);
-      if (ticks.filter(v => v >= min).length < 2) return linearTicks(min, max, maxTicks / 1.5);
-      // On a narrow chart, omit the labels that would overlap, from p99 outwards.
-      const pxPerDecade = u.bbox.width / devicePixelRatio / (max - min);
-      const fits = (a, b) => Math.abs(a - b) * pxPerDecade > 32 + 3.5 * (a + b);
-      const kept = ticks.filter(v => v === 2);
-      for (const v of [...ticks.filter(v => v > 2), ...ticks.filter(v => v < 2).reverse()]) {
-        if (v <= max && kept.every(other => fits(v, other))) kept.push(v);
-      }
-      return kept.filter(v => v >= min).sort((a, b) => a - b);
-    }
-    if (scale === 'names') {
-      const step = Math.max(1, Math.ceil(names.length / Math.max(1, maxTicks)));
-      return names.map((_, i) => i).filter(i => i % step === 0 && i >= min && i <= max);
-    }
-    const visible = positions.filter(v => v >= min && v <= max);
-    if (axis === 0 && (scale === 'log' || positions.length <= 12) && visible.length >= Math.min(2, positions.length)) {
-      // One tick per measured value, except where labels would overlap.
-      const minDistance = (max - min) * 58 * devicePixelRatio / u.bbox.width;
-      return visible.reduce((kept, v) => kept.length && v - kept[kept.length - 1] < minDistance ? kept : [...kept, v], []);
-    }
-    if (scale === 'log') {
-      if (max - min < 0.5) return linearTicks(10 ** min, 10 ** max, maxTicks).map(Math.log10);
-      const mantissas = max - min < 1 ? [1, 1.5, 2, 3, 4, 5, 7] : max - min < 3 ? [1, 2, 5] : [1];
-      const step = mantissas.length > 1 ? 1 : Math.max(1, Math.ceil((max - min) / maxTicks));
-      const ticks = [];
-      for (let decade = Math.floor(min); decade <= max; decade += step) {
-        mantissas.forEach(mantissa => ticks.push(decade + Math.log10(mantissa)));
-      }
-      return ticks.filter(v => v >= min && v <= max);
-    }
-    return linearTicks(min, max, maxTicks);
-  };
-  const linearTicks = (min, max, maxTicks) => {
-    const rawStep = (max - min) / Math.max(2, maxTicks);
-    const power = 10 ** Math.floor(Math.log10(rawStep));
-    const step = power * [1, 2, 5, 10].find(factor => power * factor >= rawStep);
-    const ticks = [];
-    for (let i = Math.ceil(min / step); i * step <= max; i++) ticks.push(i * step);
-    return ticks;
-  };
 
   // Each row has a fixed colour, which is lightened or darkened if its contrast with the background is too low.
   const cssVariable = name =>
@@ -170,13 +88,13 @@
     };
   };
 
-  // Saves a figure or a horizontal chart. The function returns its picture, once the charts are drawn in light colours.
-  const save = async (element, picture) => {
+  // Saves a figure. The function returns its picture, once the charts are drawn in light colours.
+  const save = async (figure, picture) => {
     setFixedSize({width: IMAGE.width - 2 * IMAGE.margin, height: IMAGE.plotHeight});
     try {
       await new Promise(requestAnimationFrame);
-      const [title, caption] = element.querySelector('figcaption')?.childNodes ?? [document.querySelector('h1')];
-      const entries = [...element.querySelectorAll('.legend [aria-pressed=true]')];
+      const [title, caption] = figure.querySelector('figcaption').childNodes;
+      const entries = [...figure.querySelectorAll('.legend [aria-pressed=true]')];
       saveImage({
         title: title.textContent,
         caption: caption?.textContent ?? '',
@@ -191,15 +109,22 @@
     const tools = document.createElement('div');
     tools.className = 'tools';
     after.after(tools);
-    addButton(tools, 'save', 'Save as image', () => save(after.closest('figure') ?? after, picture));
+    addButton(tools, 'save', 'Save as image', () => save(after.closest('figure'), picture));
     return tools;
+  };
+  // uPlot draws at the resolution of the screen, which an image or paper would enlarge.
+  const sharpen = ({ctx}) => {
+    if (!fixedSize) return;
+    const factor = imageScale() / devicePixelRatio;
+    Object.assign(ctx.canvas, {width: factor * ctx.canvas.width, height: factor * ctx.canvas.height});
+    ctx.scale(factor, factor);
   };
 
   const draw = (figure, chart) => {
     const x = SCALES[chart.x.scale];
     const y = SCALES[chart.y.scale];
     const isPlottable = v => chart.y.scale !== 'log' || v > 0;
-    const xValues = [...new Set(chart.lines.filter(line => line.kind !== 'reference').flatMap(line => line.marks.map(mark => mark[0])))]
+    const xValues = [...new Set(chart.lines.filter(line => !isAnnotation(line)).flatMap(line => line.marks.map(mark => mark[0])))]
       .filter(v => chart.x.scale !== 'log' || v > 0).sort((a, b) => a - b);
     const positions = xValues.map(x.to);
     const index = new Map(xValues.map((v, i) => [v, i]));
@@ -207,25 +132,27 @@
     const marksByLine = chart.lines.map(line => {
       const marks = new Array(xValues.length).fill(undefined);
       line.marks.forEach(mark => {
-        if (line.kind !== 'reference' && index.has(mark[0])) marks[index.get(mark[0])] = mark.length > 1 && isPlottable(mark[1]) ? mark : null;
+        if (!isAnnotation(line) && index.has(mark[0])) marks[index.get(mark[0])] = mark.length > 1 && isPlottable(mark[1]) ? mark : null;
       });
       return marks;
     });
     const column = (marks, i) => marks.map(mark => mark ? (isPlottable(mark[i]) ? y.to(mark[i]) : null) : mark);
 
-    const formatX = i => chart.names ? chart.names[Math.round(xValues[i])] : FORMAT[chart.x.unit](xValues[i]);
+    const formatX = i => chart.names ? chart.names[Math.round(xValues[i])] : formatWithUnit(chart.x.unit, xValues[i], true);
     const isCurve = chart.x.scale === 'percentile';
     const markOf = line => isCurve ? MARKS[line.style % MARKS.length] : MARKS[0];
     const formatMark = mark => {
       if (!mark) return '';
-      const text = FORMAT[chart.y.unit];
-      return (mark[4] === UNCERTAIN ? '~' : '') + text(mark[1]) + (mark[2] < mark[3] ? ` (${text(mark[2])} - ${text(mark[3])})` : '')
+      const text = v => formatMeasured(chart.y.unit, v);
+      return (mark[4] === UNCERTAIN ? '~' : '') + formatWithUnit(chart.y.unit, mark[1])
+        + (mark[2] < mark[3] ? ` (${text(mark[2])} - ${text(mark[3])})` : '')
         + (mark[5] ? ', ' + mark[5] : '') + (mark[4] === INVALID ? ', INVALID' : '');
     };
     figure.querySelector('details').addEventListener('toggle', event => {
+      const shown = [...chart.lines.entries()].filter(([, line]) => line.kind === 'reference' || !isAnnotation(line));
       const cell = (line, n, i) => formatMark(line.kind === 'reference' ? line.marks[0] : marksByLine[n][i]);
-      const rows = [[chart.x.label, ...chart.lines.map(line => line.name)],
-        ...xValues.map((_, i) => [formatX(i), ...chart.lines.map((line, n) => cell(line, n, i))])];
+      const rows = [[chart.x.label, ...shown.map(([, line]) => line.name)],
+        ...xValues.map((_, i) => [formatX(i), ...shown.map(([n, line]) => cell(line, n, i))])];
       appendTable(event.target, rows);
     }, {once: true});
 
@@ -235,7 +162,7 @@
     const seriesRanges = [];
     chart.lines.forEach((line, n) => {
       const first = series.length;
-      const dash = dashOf(line);
+      const dash = dashOf(line).map(length => length * devicePixelRatio);
       const indices = kind => marksByLine[n].map((mark, i) => mark && mark[4] === kind ? i : -1).filter(i => i >= 0);
       const stroke = () => contrastColour(line.colour);
       const isLine = ['measured', 'errorbars'].includes(line.kind);
@@ -250,6 +177,8 @@
         stroke, paths: () => null, points: {show: true, size: 9, width: 0, fill: () => contrastColour(line.colour, 0.5)},
       } : line.kind === 'points' ? {
         stroke, paths: () => null, points: {...dots, size: 5},
+      } : line.kind === 'area' ? {
+        stroke, width, fill: () => contrastColour(line.colour, 0.3), points: {show: false},
       } : isLine || (line.kind === 'model' && !chart.names) ? {
         stroke, dash, width, points: isLine && !isCurve ? dots : {show: false},
       } : {stroke, paths: () => null, points: {show: false}});
@@ -278,7 +207,7 @@
     const plot = figure.querySelector('.plot');
     const plotSize = () => fixedSize ?? {width: plot.clientWidth, height: plot.clientWidth < 500 ? 270 : 340};
     const axis = (spec, overrides) => ({
-      label: spec.label + (UNITS[spec.unit] ? ', ' + UNITS[spec.unit] : ''),
+      label: axisLabel(spec),
       stroke: () => cssVariable('--text'), font: '12px system-ui, sans-serif', labelFont: '12px system-ui, sans-serif',
       grid: {stroke: () => cssVariable('--border'), width: 1}, ticks: {stroke: () => cssVariable('--border'), width: 1},
       ...overrides,
@@ -298,7 +227,9 @@
     const updateLegend = u => {
       const i = u.cursor.idx;
       const hasCursor = i !== null && i !== undefined && u.cursor.left >= 0;
-      cursorLabel.textContent = !hasCursor ? '' : (chart.names ? '' : chart.x.label + ' ') + formatX(i);
+      // Only the label has the unit of a plain number.
+      const quantity = chart.y.unit === 'number' ? chart.y.label + ' at ' : '';
+      cursorLabel.textContent = !hasCursor ? '' : quantity + (chart.names ? '' : chart.x.label + ' ') + formatX(i);
       entries.forEach(({output, lines}) => {
         output.textContent = hasCursor ? lines.map(n => formatMark(marksByLine[n][i])).filter(text => text).join('; ') : '';
       });
@@ -354,52 +285,58 @@
       });
       ctx.restore();
     };
+    // Each marker is shorter than the one to its left, so that it crosses no label.
+    const drawMarkers = u => {
+      const {ctx, bbox} = u;
+      const px = devicePixelRatio;
+      const markers = chart.lines.filter((line, n) => line.kind === 'marker' && u.series[seriesRanges[n][0]].show)
+        .map(line => [u.valToPos(x.to(line.marks[0][0]), 'x', true), line])
+        .filter(([left]) => left >= bbox.left && left <= bbox.left + bbox.width).sort(([a], [b]) => a - b);
+      ctx.save();
+      ctx.setLineDash([]);
+      Object.assign(ctx, {font: `${12 * px}px system-ui, sans-serif`, textAlign: 'left', textBaseline: 'middle', lineJoin: 'round'});
+      markers.forEach(([left, line], i) => {
+        const top = bbox.top + bbox.height * (0.2 + i * Math.min(0.7 / markers.length, 18 * px / bbox.height));
+        Object.assign(ctx, {strokeStyle: contrastColour(line.colour), lineWidth: 2 * px});
+        ctx.stroke(new Path2D(`M${left} ${bbox.top + bbox.height}V${top}h${8 * px}`));
+        const text = `${line.marks.at(-1)[5] ?? ''} ${line.name}`;
+        const start = Math.min(left + 12 * px, u.width * px - ctx.measureText(text).width);
+        Object.assign(ctx, {strokeStyle: cssVariable('--panel'), lineWidth: 4 * px, fillStyle: cssVariable('--text')});
+        ctx.strokeText(text, start, top);
+        ctx.fillText(text, start, top);
+      });
+      ctx.restore();
+    };
     const covered = [
       ...chart.y.covered || [],
+      ...chart.lines.some(line => line.kind === 'area') ? [0] : [],
       ...chart.lines.filter(line => line.kind === 'reference').flatMap(line => line.marks.map(mark => mark[1])),
       ...stackedBars(() => true).flatMap(bar => bar.slice(2)),
     ].filter(isPlottable).map(y.to);
+    const ends = [positions[0], positions.at(-1), ...chart.lines.filter(line => ['intervals', 'marker'].includes(line.kind))
+      .flatMap(line => line.marks.map(mark => x.to(mark[0])))];
     const wholeRange = isCurve ? [0, positions.at(-1) + 0.1]
       : chart.names && chart.lines.some(line => line.kind !== 'measured') ? [-0.5, chart.names.length - 0.5]
-      : pad(positions[0], positions.at(-1), 0.04);
-    let xRange = wholeRange;
+      : pad(Math.min(...ends), Math.max(...ends), 0.04);
+    const zoom = 'below' in figure.dataset ? plots.at(-1).zoom : new Zoom(wholeRange);
     const u = new uPlot({
       ...plotSize(),
       // The right margin holds half of the last tick label.
       padding: [null, 34, null, null],
       legend: {show: false},
-      cursor: {drag: {x: false, y: false}, points: {show: false}, bind: {mousedown: () => null, dblclick: () => null}},
+      // The values stay when the pointer or the focus leaves. Otherwise the legend would shrink, and move a control from under a tap.
+      cursor: {drag: {x: false, y: false}, points: {show: false}, bind: {mousedown: () => null, dblclick: () => null, mouseleave: () => null}},
       scales: {
-        x: {time: false, range: () => xRange},
+        x: {time: false, range: () => zoom.range},
         y: {range: (_, min, max) => min === null ? [0, 1] : pad(Math.min(min, ...covered), Math.max(max, ...covered), 0.05)},
       },
-      axes: [
-        axis(chart.x, {
-          size: 32, labelSize: 22,
-          splits: splits(chart.x.scale, positions, chart.names),
-          values: (_, ticks) => ticks.map(v => chart.names ? chart.names[v] : formatTick(chart.x.unit, x.from(v))),
-        }),
-        axis(chart.y, {
-          size: 62, labelSize: 20,
-          splits: splits(chart.y.scale, []),
-          values: (_, ticks) => ticks.map(v => formatTick(yTickUnit(chart.y.unit, ticks.map(y.from)), y.from(v))),
-        }),
-      ],
+      axes: [axis(chart.x, {size: 32, labelSize: 22, ...xTicks(chart, xValues)}), axis(chart.y, {labelSize: 20, ...yTicks(chart)})],
       series, bands,
-      hooks: {setCursor: [updateLegend], drawAxes: [shadeIntervals, drawShapes]},
+      hooks: {setCursor: [updateLegend], setSize: [sharpen], drawAxes: [shadeIntervals, drawShapes], draw: [drawMarkers]},
     }, data, plot);
 
-    const tools = addTools(legend, () => u.ctx.canvas);
-    const zoom = range => {
-      xRange = range;
-      u.setScale('x', {min: range[0], max: range[1]});
-      reset.hidden = range === wholeRange;
-      hint.hidden = !reset.hidden;
-    };
-    const reset = addButton(tools, 'reset', 'Reset zoom', () => zoom(wholeRange));
-    const hint = tools.appendChild(Object.assign(document.createElement('span'), {textContent: 'Drag across the chart to zoom.'}));
-    reset.hidden = true;
-    onDrag(u, zoom);
+    addZoom(addTools(legend, () => u.ctx.canvas), plot, u, zoom);
+    addKeys(plot, u, zoom);
 
     legend.append(cursorLabel);
     entries.forEach(entry => {
@@ -416,8 +353,8 @@
       path.setAttribute('d', line.kind === 'events' ? 'M13 5a2 2 0 1 0 4 0a2 2 0 1 0-4 0'
         : line.kind === 'points' ? 'M14 5a1 1 0 1 0 2 0a1 1 0 1 0-2 0' : isTick ? 'M9 5H21' : 'M0 5H30');
       path.setAttribute('fill', 'none');
-      path.setAttribute('stroke-width', {measured: 2.5, errorbars: 2.5, events: 4, intervals: 10, bars: 10}[line.kind] || (isTick ? 2.5 : 1.5));
-      path.setAttribute('stroke-opacity', {intervals: 0.3, events: 0.5}[line.kind] || 1);
+      path.setAttribute('stroke-width', {measured: 2.5, errorbars: 2.5, events: 4, intervals: 10, area: 10, bars: 10}[line.kind] || (isTick ? 2.5 : 1.5));
+      path.setAttribute('stroke-opacity', {intervals: 0.3, area: 0.4, events: 0.5}[line.kind] || 1);
       path.setAttribute('stroke-dasharray', isTick ? '' : dashOf(line).join(' '));
       paint(path, 'stroke', line.colour);
       const mark = document.createElementNS('http://www.w3.org/2000/svg', 'path');
@@ -437,22 +374,13 @@
       });
       legend.append(button);
     });
-    plot.addEventListener('keydown', event => {
-      const steps = {ArrowLeft: -1, ArrowRight: 1, Home: -xValues.length, End: xValues.length};
-      if (!(event.key in steps)) return;
-      event.preventDefault();
-      const from = u.cursor.left >= 0 && u.cursor.idx !== null ? u.cursor.idx : -1;
-      const to = Math.min(xValues.length - 1, Math.max(0, from + steps[event.key]));
-      u.setCursor({left: u.valToPos(positions[to], 'x'), top: u.bbox.height / devicePixelRatio / 2});
-    });
-    plot.addEventListener('blur', () => u.setCursor({left: -10, top: -10}));
 
     const fit = () => {
       const size = plotSize();
       if (size.width > 0 && (size.width !== u.width || size.height !== u.height)) u.setSize(size);
     };
     new ResizeObserver(() => fixedSize || fit()).observe(plot);
-    plots.push({u, chart, positions, own: seriesRanges, redraw: () => { fit(); u.redraw(false, true); }});
+    plots.push({u, chart, positions, zoom, own: seriesRanges, redraw: () => { fit(); u.redraw(false, true); }});
   };
 
   document.querySelectorAll('.rounds').forEach(order => {

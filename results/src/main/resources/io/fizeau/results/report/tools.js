@@ -33,7 +33,63 @@ const onDrag = (u, select) => {
   });
 };
 
+// The x range in view, which a chart shares with the panel below it.
+class Zoom {
+  static #MAX_FACTOR = 1e4;
+  listeners = [];
+
+  constructor(whole) {
+    this.whole = this.range = whole;
+  }
+
+  // Shows a span around a position, moved into the whole range.
+  show(centre, wantedSpan) {
+    const [first, last] = this.whole;
+    const span = Math.max(wantedSpan, (last - first) / Zoom.#MAX_FACTOR);
+    const min = Math.max(first, Math.min(centre - span / 2, last - span));
+    this.range = span < 0.999 * (last - first) ? [min, min + span] : this.whole;
+    this.listeners.forEach(listener => listener());
+  }
+}
+
+const addZoom = (tools, plot, u, zoom) => {
+  const reset = addButton(tools, 'reset', 'Reset zoom', () => {
+    zoom.show(0, Infinity);
+    // The button is now hidden, and cannot keep the focus.
+    plot.focus({preventScroll: true});
+  });
+  const hint = tools.appendChild(Object.assign(document.createElement('span'), {textContent: 'Drag or press + to zoom.'}));
+  reset.hidden = true;
+  zoom.listeners.push(() => {
+    u.batch(() => u.setScale('x', {min: zoom.range[0], max: zoom.range[1]}));
+    reset.hidden = zoom.range === zoom.whole;
+    hint.hidden = !reset.hidden;
+  });
+  onDrag(u, ([min, max]) => zoom.show((min + max) / 2, max - min));
+};
+
+// Lets the keys move the cursor and zoom around it. The view follows the cursor.
+const addKeys = (plot, u, zoom) => plot.addEventListener('keydown', event => {
+  const [positions] = u.data;
+  const [min, max] = zoom.range;
+  const current = u.cursor.left >= 0 ? u.cursor.idx : null;
+  const target = {
+    ArrowLeft: current === null ? positions.findLastIndex(at => at <= max) : current - 1,
+    ArrowRight: current === null ? positions.findLastIndex(at => at < min) + 1 : current + 1,
+    Home: 0,
+    End: Infinity,
+  }[event.key];
+  const factor = {'+': 0.5, '=': 0.5, '-': 2, '0': Infinity}[event.key];
+  if ((target ?? factor) === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+  event.preventDefault();
+  const index = target ?? current;
+  const at = index === null ? (min + max) / 2 : positions[Math.min(positions.length - 1, Math.max(0, index))];
+  if (factor || at < min || at > max) zoom.show(at, (max - min) * (factor ?? 1));
+  if (index !== null) u.setCursor({left: u.valToPos(at, 'x'), top: u.over.clientHeight / 2});
+});
+
 const IMAGE = {width: 1280, margin: 32, plotHeight: 540};
+const imageScale = () => Math.max(2, Math.ceil(devicePixelRatio));
 
 // Returns the lines of a text, at the context's font.
 const wrapText = (ctx, text, width) => text.split(' ').filter(word => word).reduce((lines, word) => {
@@ -63,10 +119,11 @@ const saveImage = ({title, picture, legend, caption}) => {
     let y = margin / 2;
     const paragraph = (text, size, weight, colour) => {
       Object.assign(ctx, {font: `${weight} ${size}px system-ui, sans-serif`, fillStyle: colour});
-      wrapText(ctx, text, innerWidth).forEach(line => ctx.fillText(line, margin, y += 1.4 * size));
+      wrapText(ctx, text, innerWidth).forEach(line => ctx.fillText(line, margin, y += Math.round(1.4 * size)));
     };
     paragraph(title, 22, 'bold', '#000');
-    const pictureHeight = picture.height * innerWidth / picture.width;
+    // Whole pixels, because a picture between two would be blurred.
+    const pictureHeight = Math.round(picture.height * innerWidth / picture.width);
     ctx.drawImage(picture, margin, y + 12, innerWidth, pictureHeight);
     y += pictureHeight + 12;
     ctx.font = '16px system-ui, sans-serif';
@@ -82,13 +139,13 @@ const saveImage = ({title, picture, legend, caption}) => {
     paragraph(caption, 13, 'normal', '#444');
     return y + margin / 2;
   };
-  const scale = Math.max(2, devicePixelRatio);
+  const scale = imageScale();
   Object.assign(canvas, {height: Math.ceil(scale * compose()), width: scale * width});
   ctx.fillStyle = '#fff';
   ctx.fillRect(0, 0, canvas.width, canvas.height);
   ctx.scale(scale, scale);
   compose();
-  const name = title.toLowerCase().match(/[\p{L}\p{N}]+/gu)?.join('-').slice(0, 80) ?? 'chart';
+  const name = title.toLowerCase().match(/[\p{L}\p{N}]+/gu)?.join('-').slice(0, 200) ?? 'chart';
   Object.assign(document.createElement('a'), {download: name + '.png', href: canvas.toDataURL()}).click();
 };
 

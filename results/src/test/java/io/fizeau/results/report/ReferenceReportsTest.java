@@ -216,7 +216,7 @@ class ReferenceReportsTest {
 
         for (final JsonNode chart :
                 RunReportTest.charts(RunReport.of(evaluation, "test").html())) {
-            final List<String> chartColours = new ArrayList<>();
+            final Map<String, String> chartColours = new HashMap<>();
             for (final JsonNode line : chart.path("lines")) {
                 final String name = line.path("name").asString().replace(" (INVALID)", "");
                 final String colour = line.path("colour").asString();
@@ -224,10 +224,10 @@ class ReferenceReportsTest {
                     assertThat(colours.computeIfAbsent(name, key -> colour))
                             .as(name)
                             .isEqualTo(colour);
-                    chartColours.add(colour);
+                    chartColours.put(name, colour);
                 }
             }
-            assertThat(chartColours).doesNotHaveDuplicates();
+            assertThat(chartColours.values()).doesNotHaveDuplicates();
         }
         return colours;
     }

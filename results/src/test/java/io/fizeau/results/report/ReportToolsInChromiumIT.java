@@ -2,6 +2,7 @@ package io.fizeau.results.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fizeau.results.compare.RunEvaluation;
@@ -83,6 +84,106 @@ class ReportToolsInChromiumIT {
         assertThat(chromium.eval("[u.scales.x.min, u.scales.x.max]")).isEqualTo(whole);
     }
 
+    @ParameterizedTest
+    @CsvSource({"tail, 1280", "tail, 390", "sweep, 390", "changing-link, 390", "recovery, 1280", "sizes, 390"})
+    void shouldZoomByKeyboardWithRoundAndDistinctTicks(final String run, final int width) throws Exception {
+        open(Path.of("reference", run + ".zip"), width, "light");
+        final int count = Math.min(4, chromium.eval("fizeau.plots.length").asInt());
+        for (int i = 0; i < count; i++) {
+            focus("fizeau.plots[" + i + ']');
+            final JsonNode whole = chromium.eval("[u.scales.x.min, u.scales.x.max]");
+            for (int zooms = 1; zooms <= 10; zooms++) {
+                press("+");
+
+                assertThat(chromium.eval("u.scales.x.max - u.scales.x.min").asDouble() * (1 << zooms))
+                        .isCloseTo(whole.get(1).asDouble() - whole.get(0).asDouble(), withinPercentage(0.1));
+                if (chromium.eval("!plot.chart.names").asBoolean()) {
+                    assertThat(chromium.eval("u.axes.map(axis => axis._values)"))
+                            .allSatisfy(labels -> assertThat(labels)
+                                    .hasSizeGreaterThan(1)
+                                    .doesNotHaveDuplicates()
+                                    .noneMatch(label -> label.asString().matches(".*\\.\\d{9}.*")));
+                }
+            }
+            press("-");
+            press("0");
+            assertThat(chromium.eval("[u.scales.x.min, u.scales.x.max]")).isEqualTo(whole);
+        }
+    }
+
+    @Test
+    void shouldReadEveryValueByKeyboardAfterAZoom() throws Exception {
+        open(Path.of("reference/failover.zip"), 1280, "light");
+        focus("fizeau.plots[0]");
+        drag(chromium.eval("u.over.getBoundingClientRect().toJSON()"), true);
+        chromium.await("figure.querySelector('.reset').offsetWidth > 0");
+        final int first =
+                chromium.eval("u.data[0].findIndex(x => x >= u.scales.x.min)").asInt();
+
+        for (int i = first; i < chromium.eval("u.data[0].length").asInt(); i++) {
+            press("ArrowRight");
+
+            assertThat(chromium.eval("u.cursor.idx").asInt(-1)).isEqualTo(i);
+            assertThat(chromium.eval("u.cursor.left / u.over.clientWidth").asDouble())
+                    .isBetween(0.0, 1.0);
+            assertThat(chromium.eval("figure.querySelector('output').textContent")
+                            .asString())
+                    .contains("%");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".legend button:last-child", "summary"})
+    void shouldActOnTheFirstTapAfterAValueWasRead(final String control) throws Exception {
+        open(Path.of("reference/tail.zip"), 390, "light");
+        chromium.eval("window.figure = document.querySelector('#percentiles figure'); figure.scrollIntoView();"
+                + " figure.querySelector('" + control
+                + "').addEventListener('click', () => { window.isTapped = true; });"
+                + " addEventListener('click', () => { window.taps = (window.taps ?? 0) + 1; }, true)");
+
+        tap(".u-over");
+        chromium.await("figure.querySelector('output').textContent");
+        tap(control);
+
+        chromium.await("window.taps === 2");
+        assertThat(chromium.eval("window.isTapped === true").asBoolean()).isTrue();
+    }
+
+    @Test
+    void shouldZoomTheGoodputAndTheQueueTogetherAndShowUnits() throws Exception {
+        open(Path.of("reference/changing-link.zip"), 1280, "light");
+        chromium.eval("void (window.panels = fizeau.plots.filter(plot => plot.chart.name === 'capacity'))");
+        focus("panels[0]");
+        final double whole = chromium.eval("u.scales.x.max").asDouble();
+
+        press("ArrowRight");
+        press("+");
+
+        assertThat(chromium.eval("panels.map(plot => plot.u.scales.x.max)"))
+                .hasSize(2)
+                .allMatch(max -> max.asDouble() < whole);
+        assertThat(chromium.eval("[...figure.querySelectorAll('output')].map(output => output.textContent)"))
+                .allMatch(value -> value.asString().endsWith(" Mbit/s"));
+        assertThat(chromium.eval("plot.chart.lines[0].kind").asString()).isEqualTo("area");
+    }
+
+    private void focus(final String plot) throws Exception {
+        chromium.eval("window.plot = " + plot + "; window.u = plot.u; window.figure = u.root.closest('figure');"
+                + " figure.closest('details')?.setAttribute('open', ''); figure.querySelector('.plot').focus()");
+    }
+
+    private void press(final String key) throws Exception {
+        chromium.call("Input.dispatchKeyEvent", Map.of("type", "rawKeyDown", "key", key));
+    }
+
+    /** Taps the middle of an element of the figure. */
+    private void tap(final String selector) throws Exception {
+        final JsonNode point = chromium.eval("(box => ({x: box.x + box.width / 2, y: box.y + box.height / 2}))"
+                + "(figure.querySelector('" + selector + "').getBoundingClientRect())");
+        chromium.call("Input.dispatchTouchEvent", Map.of("type", "touchStart", "touchPoints", List.of(point)));
+        chromium.call("Input.dispatchTouchEvent", Map.of("type", "touchEnd", "touchPoints", List.of()));
+    }
+
     /** Drags from 20% to 50% of a box. */
     private void drag(final JsonNode box, final boolean isTouch) throws Exception {
         final List<String> types = isTouch
@@ -128,6 +229,34 @@ class ReportToolsInChromiumIT {
                 .as("coloured pixels")
                 .isGreaterThan(1000);
         chromium.await("fizeau.plots[0].u.width === " + plotWidth);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover", "changing-link", "tail"})
+    void shouldSaveEachChartUnderItsOwnNameAndWithoutEnlargingIt(final String run) throws Exception {
+        open(Path.of("reference", run + ".zip"), 1280, "light");
+
+        final JsonNode saved = chromium.eval("""
+                (async () => {
+                  const [names, widths] = [[], []];
+                  const context = CanvasRenderingContext2D.prototype;
+                  const drawImage = context.drawImage;
+                  context.drawImage = function (picture, ...box) {
+                    if (picture instanceof HTMLCanvasElement) widths.push(picture.width);
+                    drawImage.call(this, picture, ...box);
+                  };
+                  for (const button of document.querySelectorAll('.save:not(details *)')) {
+                    names.push(await new Promise(done => {
+                      HTMLAnchorElement.prototype.click = function () { done(this.download); };
+                      button.click();
+                    }));
+                  }
+                  return {names, widths};
+                })()""");
+
+        assertThat(saved.path("names")).hasSizeGreaterThan(1).doesNotHaveDuplicates();
+        assertThat(saved.path("names")).noneMatch(name -> name.asString().contains("how-do"));
+        assertThat(saved.path("widths")).isNotEmpty().allMatch(width -> width.asInt() == 2 * 1216);
     }
 
     @ParameterizedTest

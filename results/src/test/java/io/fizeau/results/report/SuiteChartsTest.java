@@ -110,6 +110,26 @@ class SuiteChartsTest {
     }
 
     @Test
+    void shouldMarkTheOutageThatTheTablePrints() {
+        Chart chart = reference("failover").stream()
+                .filter(each -> each.title().contains("electionTimeout=1s"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(chart.series())
+                .filteredOn(line -> line.kind() == SeriesKind.MARKER)
+                .extracting(
+                        ChartSeries::name,
+                        line -> Math.round(line.points().getLast().x() / 10),
+                        line -> line.points().getLast().note())
+                .containsExactlyInAnyOrder(
+                        tuple("udp+microraft", 113L, "1.13 s"),
+                        tuple("udp+raft", 117L, "1.17 s"),
+                        tuple("udp+multi-paxos", 125L, "1.25 s"),
+                        tuple("aeron-udp+aeron-cluster", 163L, "1.63 s"));
+    }
+
+    @Test
     void shouldTellApartTheLinesOfRowsThatAreAllAvailable() {
         assertThat(reference("partitions").get(0).toJson().path("lines"))
                 .filteredOn(line -> line.path("kind").asString().equals("measured"))

@@ -15,6 +15,9 @@ public enum ChartForm {
     BARS,
     /** One bar per row of a scenario, which has a segment for each metric. */
     STACKED_BARS,
-    /** The {@link EventTimeline} of each row of a scenario. The one metric is the event's duration, and its label the event. */
+    /**
+     * The {@link EventTimeline} of each row of a scenario. The one metric is the event's duration, and its label the event. If the
+     * suite's first primary metric is in nanoseconds, it is the outage that the event causes, and the time axis marks it.
+     */
     EVENT
 }
