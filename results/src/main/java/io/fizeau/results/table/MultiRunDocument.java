@@ -374,7 +374,7 @@ final class MultiRunDocument {
                     evaluation.runs().stream().allMatch(run -> run.run().hasManifest());
             return List.of(isKnown && !all.isEmpty() ? "no relevant differences" : "");
         }
-        if (isAbridged && (all.size() > 1 || fields.size() > MAX_SHORT_DIFFERENCES)) {
+        if (isAbridged && all.size() > 1) {
             return List.of(list(fields, MAX_SHORT_DIFFERENCES));
         }
         final List<String> lines = new ArrayList<>();
@@ -385,7 +385,9 @@ final class MultiRunDocument {
                             + abbreviate(difference.base(), difference) + " -> "
                             + abbreviate(difference.candidate(), difference)));
         }
-        return lines;
+        return isAbridged && fields.size() > MAX_SHORT_DIFFERENCES
+                ? List.of(lines.getFirst(), list(fields.subList(1, fields.size()), MAX_SHORT_DIFFERENCES))
+                : lines;
     }
 
     /** Abbreviates a long value to the part where the baseline's and the candidate's values first differ. */

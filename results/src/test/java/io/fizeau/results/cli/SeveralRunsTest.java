@@ -110,8 +110,8 @@ class SeveralRunsTest {
         }
 
         assertThat(execute("compare", runs[0], runs[1], runs[2]).out()).containsPattern("differs +host.cpuModel, ");
-        assertThat(execute("compare", runs[0], runs[2], "--all").out())
-                .containsPattern("differs +host.cpuModel: Xeon -> EPYC");
+        assertThat(execute("compare", runs[0], runs[2]).out())
+                .containsPattern("differs +host.cpuModel: Xeon -> EPYC\n +build.a, ");
     }
 
     @Test
