@@ -39,7 +39,8 @@ class PathPlanTest {
         assertThat(times(ON_HOSTS.withText(PATH, List.of("delay=12us:rate=20gbit+"))))
                 .isEqualTo(times(ON_HOSTS));
         assertThat(times(ON_HOSTS.withText(PATH, List.of("delay=100us:rate=1gbit"))))
-                .allMatch(text -> text.endsWith(" 600 ms measurement") || text.endsWith(" 1500 ms measurement"));
+                .map(text -> text.replaceFirst(": .* x", ""))
+                .containsExactlyInAnyOrder("roundtrip 600 ms measurement", "throughput 1500 ms measurement");
         assertThat(times(ON_HOSTS.withText(PATH, List.of("delay=10ms:rate=100mbit"))))
                 .doesNotContainAnyElementsOf(times(ON_HOSTS));
     }
@@ -60,6 +61,9 @@ class PathPlanTest {
 
     private static Set<String> times(Experiment experiment) {
         SuitePlan plan = Plans.plan(experiment, Plans.HOST);
-        return plan.rows().stream().map(row -> plan.timing(row).describe()).collect(Collectors.toSet());
+        return plan.rows().stream()
+                .map(row -> Suites.forPlanning(row.benchmark()).label() + ": "
+                        + plan.timing(row).describe())
+                .collect(Collectors.toSet());
     }
 }

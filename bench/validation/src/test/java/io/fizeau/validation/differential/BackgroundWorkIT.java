@@ -38,7 +38,7 @@ class BackgroundWorkIT extends DifferentialCases {
                 Map.entry("ticker", () -> checkRatio("Window -p hasThread=true -p isOnNewSide=true -p percent=14")),
                 Map.entry("pool-timer", () -> checkRatio("PoolTimer")),
                 Map.entry("file-age", () -> checkRatio("FileAge")),
-                Map.entry("leak", () -> checkLeak("[.]Leak")),
+                Map.entry("leak", () -> checkLeak("Leak")),
                 Map.entry("sampled-leak", () -> checkLeak("SampledLeak")),
                 Map.entry("ordinary", this::checkOrdinary));
     }
@@ -57,7 +57,7 @@ class BackgroundWorkIT extends DifferentialCases {
                         "Timer -p percent=%d -p periodMs=%d".formatted(random.nextInt(2, 16), random.nextInt(10, 250)));
             case 3 -> checkRatio("Marking -p objects=" + random.nextInt(200_000, 4_000_000));
             case 4 -> checkRatio("Refinement -p slots=" + (int) logUniform(random, 1e4, 8e6));
-            case 5 -> checkLeak("[.]Leak -p percent=" + Math.round(logUniform(random, 2, 20)));
+            case 5 -> checkLeak("Leak -p percent=" + Math.round(logUniform(random, 2, 20)));
             case 6 -> checkWorkByClock("Refresh", random);
             case 7 -> checkWorkByClock("Bucket", random);
             default -> checkWorkByClock("Window", random);
@@ -81,10 +81,14 @@ class BackgroundWorkIT extends DifferentialCases {
         double[] baseline = new double[REFERENCE_ROUNDS];
         double[] candidate = new double[REFERENCE_ROUNDS];
         for (int round = 0; round < REFERENCE_ROUNDS; round++) {
-            baseline[round] =
-                    side(false).measure(arguments).at("/primaryMetric/score").asDouble();
-            candidate[round] =
-                    side(true).measure(arguments).at("/primaryMetric/score").asDouble();
+            baseline[round] = side(false)
+                    .measure(exactly(arguments))
+                    .at("/primaryMetric/score")
+                    .asDouble();
+            candidate[round] = side(true)
+                    .measure(exactly(arguments))
+                    .at("/primaryMetric/score")
+                    .asDouble();
         }
         RatioEstimate plain = RatioEstimate.paired(baseline, candidate);
         System.out.printf("  plain JMH: %.3f (%.3f to %.3f)%n", plain.ratio(), plain.low(), plain.high());
@@ -113,7 +117,7 @@ class BackgroundWorkIT extends DifferentialCases {
     private Run gate(String arguments) throws Exception {
         System.out.println("  " + arguments);
         Run run = side(true)
-                .compareWith(side(false).classPath(), "--fail-on-regression --time-limit 60s -- " + arguments);
+                .compareWith(side(false).classPath(), "--fail-on-regression --time-limit 60s -- " + exactly(arguments));
         RunEvaluation evaluation = RunEvaluation.of(run);
         RegressionGate gate = evaluation.gate();
         System.out.printf(
@@ -122,6 +126,11 @@ class BackgroundWorkIT extends DifferentialCases {
                 run.rows().get(0).forks().size(),
                 gate.lines());
         return run;
+    }
+
+    /** To JMH, the name is a pattern, so that {@code Timer} would also select {@code PoolTimer}. */
+    private static String exactly(String arguments) {
+        return arguments.replaceFirst("\\w+", "[.]$0[.]");
     }
 
     private JmhProject side(boolean isNew) throws Exception {
