@@ -12,7 +12,7 @@ from pathlib import Path
 from ._text import unknown
 
 # The format of the tables that this package reads. The launcher must write the same.
-TABLE_FORMAT = "fizeau.store/15"
+TABLE_FORMAT = "fizeau.store/16"
 # The exit status for input that cannot be read or run.
 BAD_INPUT = 2
 # The exit statuses with a result: success, a regression or a failed fork, and an undecided gate.

@@ -311,7 +311,12 @@ public final class RunFolderBuilder {
     }
 
     public RunFolderBuilder failed(final int round, final String benchmark, final String spec, final String reason) {
-        addForkEntry(round, "", benchmark, Map.of("transport", spec, "messageBytes", "32"), "FAILED", reason);
+        return failed(round, benchmark, Map.of("transport", spec, "messageBytes", "32"), reason);
+    }
+
+    public RunFolderBuilder failed(
+            final int round, final String benchmark, final Map<String, String> params, final String reason) {
+        addForkEntry(round, "", benchmark, params, "FAILED", reason);
         return this;
     }
 

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A transport bound to its settings and layers: the resolved form of a {@link TransportSpec}. Callers use this class
@@ -40,6 +41,9 @@ public final class ConfiguredTransport {
     private final Transport transport;
     private final Settings settings;
     private final List<ConfiguredLayer> layers;
+
+    /** Written by any thread that first needs it. A transport may have to resolve all its options for it. */
+    private volatile @Nullable Guarantees knownGuarantees;
 
     ConfiguredTransport(
             final TransportSpec spec,
@@ -119,6 +123,10 @@ public final class ConfiguredTransport {
 
     /** Returns the guarantees of the whole stack. */
     public Guarantees guarantees() {
+        final Guarantees known = knownGuarantees;
+        if (known != null) {
+            return known;
+        }
         Guarantees guarantees = transport.guarantees(settings);
         for (final ConfiguredLayer layer : layers) {
             guarantees = layer.layer().guarantees(layer.settings(), guarantees);
@@ -126,6 +134,7 @@ public final class ConfiguredTransport {
                 guarantees = guarantees.without(Guarantee.UNCOMPRESSED);
             }
         }
+        knownGuarantees = guarantees;
         return guarantees;
     }
 

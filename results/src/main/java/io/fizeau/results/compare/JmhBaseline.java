@@ -1,31 +1,37 @@
 package io.fizeau.results.compare;
 
+import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
+import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A baseline among the rows of one JMH file: a method, with which the other methods of its class are compared, or the value of a
+ * A baseline among the rows of one JMH file or jar: a method, with which the other methods of its class are compared, or the value of a
  * parameter, with which its other values are compared. Immutable.
  *
  * @param parameter the parameter's name, or a pseudo-parameter for the method.
  * @param benchmarks the {@linkplain #sharedName names} of the benchmarks or classes that have this value and another one.
  */
-record JmhBaseline(String parameter, String value, Set<String> benchmarks) {
-    private static final String METHOD = "jmh.method";
+public record JmhBaseline(String parameter, String value, Set<String> benchmarks) {
+    /** The pseudo-parameter for the method. */
+    public static final String METHOD = "jmh.method";
 
-    /** Returns the possible baselines by their {@link #name}, and by their value if no other has it; empty for a run of Fizeau. */
+    /** Returns the possible baselines of a JMH file, or of a jar that is compared with no other; none for any other run. */
     static Map<String, JmhBaseline> byName(final Run run) {
-        final List<RowKey> keys = run.rows().stream()
-                .filter(row -> !run.hasManifest() && row.suite().isEmpty())
+        return byName(run.rows().stream()
+                .filter(row -> run.listsScores() && row.suite().isEmpty())
                 .map(Row::key)
-                .toList();
+                .toList());
+    }
+
+    /** Returns the possible baselines among some rows by their {@link #name}, and by their value if no other has it. */
+    public static Map<String, JmhBaseline> byName(final Collection<RowKey> keys) {
         final Set<String> parameters = new TreeSet<>(Set.of(METHOD));
         keys.forEach(key -> parameters.addAll(key.params().keySet()));
 
@@ -69,8 +75,13 @@ record JmhBaseline(String parameter, String value, Set<String> benchmarks) {
     }
 
     /** Returns the method's name, or {@code parameter=value}. */
-    String name() {
-        return parameter.equals(METHOD) ? value : parameter + '=' + value;
+    public String name() {
+        return parameter.equals(METHOD) ? value : parameterName() + '=' + value;
+    }
+
+    /** Returns the parameter's name as the benchmark declares it. */
+    public String parameterName() {
+        return JarRows.declaredName(parameter);
     }
 
     boolean appliesTo(final RowKey key) {

@@ -129,7 +129,7 @@ public final class OutcomeText {
     }
 
     /** Returns the range of two ratios in words. */
-    static String changeRange(final Metric metric, final double first, final double second) {
+    public static String changeRange(final Metric metric, final double first, final double second) {
         if (!word(metric, first).equals(word(metric, second))) {
             return change(metric, first) + " to " + change(metric, second);
         }

@@ -13,7 +13,6 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
@@ -53,7 +52,7 @@ final class ScenarioGrouper {
     private ScenarioGrouper(final Run run, final String baseline) {
         this.run = run;
         plan = run.manifest().comparison();
-        jmhBaseline = baseline.isEmpty()
+        jmhBaseline = baseline.isEmpty() || run.hasManifest()
                 ? Optional.empty()
                 : Optional.ofNullable(JmhBaseline.byName(run).get(baseline));
         selectedBaseline = baseline.isEmpty()
@@ -66,7 +65,8 @@ final class ScenarioGrouper {
                 sharedDefaults.add(name);
             }
         });
-        rowNames = new RowNames(run.rows().stream().map(Row::key).toList(), SpecLabels.of(run.manifest()));
+        rowNames = new RowNames(
+                run.rows().stream().map(Row::key).toList(), run.index().labels());
     }
 
     /**
@@ -92,12 +92,14 @@ final class ScenarioGrouper {
                 .flatMap(suite -> grouper.scenariosOfSuite(suite.getKey(), suite.getValue()))
                 .toList();
         final Set<String> knownBaselines = grouper.baselineNames(allScenarios);
-        if (!baseline.isEmpty() && grouper.jmhBaseline.isEmpty() && !knownBaselines.contains(baseline)) {
+        if (!baseline.isEmpty()
+                && !knownBaselines.contains(baseline)
+                && !JmhBaseline.byName(run).containsKey(baseline)) {
             JmhBaseline.byName(run).values().forEach(known -> knownBaselines.add(known.name()));
             throw new ResultsException("--baseline " + baseline
-                    + (run.hasManifest()
-                            ? " is not in this run; "
-                            : " is no method, and not the value of exactly one parameter that varies; ")
+                    + (run.listsScores()
+                            ? " is no method, and not the value of exactly one parameter that varies; "
+                            : " is not in this run; ")
                     + (knownBaselines.isEmpty()
                             ? "it compares nothing"
                             : "known: " + String.join(", ", knownBaselines)));

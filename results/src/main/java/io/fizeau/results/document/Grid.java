@@ -23,6 +23,7 @@ public final class Grid {
     private final Map<Integer, Highlight> highlights = new HashMap<>();
     private final List<List<String>> rows = new ArrayList<>();
     private int maxFirstWidth = Integer.MAX_VALUE;
+    private boolean isFitted = true;
 
     /** Creates an empty grid with the given columns, from left to right. */
     public Grid(final GridColumn... columns) {
@@ -51,6 +52,15 @@ public final class Grid {
     /** In plain text, gives a first cell with more characters a line of its own, above the rest of its row. */
     public void limitFirstColumn(final int maxWidth) {
         maxFirstWidth = maxWidth;
+    }
+
+    /** In plain text, keeps each row on one line however wide it is, as suits a long listing. */
+    public void keepLinesWhole() {
+        isFitted = false;
+    }
+
+    boolean isFitted() {
+        return isFitted;
     }
 
     /**

@@ -67,7 +67,8 @@ public enum OutputFormat {
             text.append(ControlCharacters.escapeAndJoin(lines));
             lines.clear();
             // A grid has escaped its cells, so that only its own colours remain.
-            text.append(text(table.grid(), isAbridged ? document.width() : Integer.MAX_VALUE, isColoured));
+            final boolean isFitted = isAbridged && table.grid().isFitted();
+            text.append(text(table.grid(), isFitted ? document.width() : Integer.MAX_VALUE, isColoured));
             addLabeledLines(lines, table.footer(), document.width());
         }
         lines.add("");

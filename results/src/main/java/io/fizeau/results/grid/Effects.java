@@ -1,155 +1,194 @@
 package io.fizeau.results.grid;
 
 import io.fizeau.results.compare.OutcomeText;
-import io.fizeau.results.compare.Verdict;
-import io.fizeau.results.stats.FactorialModel;
-import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Metric;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The effects of the factors of a {@link ParameterGrid}. Immutable.
+ * Compares each value of each factor with a reference, in every setting of the other factors. Immutable.
  *
- * <p>The intervals hold together for all pairs of values (Bonferroni), because the best and the worst are chosen from the data. If no
- * factor has an effect, at most 2% of the grids name one, and 0.5% an interaction. That leaves 2.5% for a wrong winner of a tuning.
+ * <p>The intervals hold together for all pairs of rows that differ in one factor (Bonferroni), because the reference is chosen from the
+ * data. If no factor has an effect, at most 2% of the grids name one by a single ratio, and 2% by a mean. A tuning has no means,
+ * which leaves 2.5% for a wrong winner.
  */
 public final class Effects {
-    private static final double EFFECT_SIGNIFICANCE = 0.02;
-    private static final double INTERACTION_SIGNIFICANCE = 0.005;
+    /** The standard deviation between forks that is assumed for a row with only one, as a fraction. */
+    public static final double ASSUMED_NOISE = 0.05;
 
-    /** The most values of a factor that are checked for a setting in which they lose. */
-    private static final int MAX_CHOICES = 8;
+    private static final double SIGNIFICANCE = 0.02;
 
     private final Metric metric;
-    private final List<String> factors;
-    private final List<List<String>> values;
-    private final FactorialModel model;
-    private final double alpha;
-    private final double interactionAlpha;
-    private final List<Effect> effects;
+    private final List<Factor> factors;
+    private final List<Cell> cells;
+    private final Noise noise;
+    private final double pairAlpha;
+    private final double meanAlpha;
+    private final List<Effect> effects = new ArrayList<>();
 
-    /** Estimates the effects, given the cells from which the model was fitted. */
-    public Effects(
+    /**
+     * Estimates the effects.
+     *
+     * @param references the reference of some factors, by name.
+     * @param center the only row from which one factor is changed; empty for all rows.
+     */
+    Effects(
             final Metric metric,
-            final List<String> factors,
-            final Collection<List<String>> cells,
-            final FactorialModel model) {
+            final List<Factor> factors,
+            final List<Cell> cells,
+            final boolean hasRounds,
+            final Map<String, String> references,
+            final Optional<Cell> center) {
         this.metric = metric;
         this.factors = factors;
-        this.model = model;
-        this.values = IntStream.range(0, factors.size())
-                .mapToObj(factor ->
-                        cells.stream().map(cell -> cell.get(factor)).distinct().toList())
-                .toList();
-        final int valueCount = values.stream().mapToInt(List::size).sum();
-        this.alpha = EFFECT_SIGNIFICANCE
-                / Math.max(1, values.stream().mapToInt(Effects::pairCount).sum());
-        this.interactionAlpha = INTERACTION_SIGNIFICANCE
-                / Math.max(
-                        1,
-                        values.stream()
-                                .mapToInt(own -> pairCount(own) * (valueCount - own.size()))
-                                .sum());
-        this.effects = IntStream.range(0, factors.size())
-                .mapToObj(this::effect)
-                .flatMap(Optional::stream)
-                .sorted(Comparator.comparing((Effect effect) -> !effect.matters())
-                        .thenComparingDouble(effect -> -effect.size().loss()))
-                .toList();
+        this.cells = cells;
+        final List<Cell> usable = cells.stream().filter(Cell::isUsable).toList();
+        this.noise = new Noise(usable, hasRounds);
+        final double rowPairs = IntStream.range(0, factors.size())
+                .boxed()
+                .flatMap(factor -> bySetting(usable, factor).values().stream())
+                .mapToDouble(setting -> pairCount(setting.size()))
+                .sum();
+        final double valuePairs = factors.stream()
+                .mapToDouble(factor -> pairCount(factor.values().size()))
+                .sum();
+        this.pairAlpha = SIGNIFICANCE / Math.max(1, rowPairs);
+        this.meanAlpha = center.isPresent() ? pairAlpha : SIGNIFICANCE / Math.max(1, valuePairs);
+        for (int i = 0; i < factors.size(); i++) {
+            final int factor = i;
+            addEffects(
+                    factor,
+                    cells.stream()
+                            .filter(cell -> center.isEmpty()
+                                    || cell.setting(factor).equals(center.get().setting(factor)))
+                            .toList(),
+                    center.map(cell -> cell.levels().get(factor))
+                            .or(() -> Optional.ofNullable(
+                                    references.get(factors.get(factor).name()))));
+        }
     }
 
-    private static int pairCount(final List<String> values) {
-        return values.size() * (values.size() - 1) / 2;
+    private static double pairCount(final int count) {
+        return count * (count - 1.0) / 2;
     }
 
-    /** Returns an effect for each factor that has two comparable values, the largest first. */
+    private static Map<List<String>, List<Cell>> bySetting(final List<Cell> cells, final int factor) {
+        return cells.stream().collect(Collectors.groupingBy(cell -> cell.setting(factor)));
+    }
+
+    /** Returns the effects of each factor in turn, from the best value to the worst. */
     public List<Effect> all() {
-        return effects;
+        return List.copyOf(effects);
     }
 
-    /** Returns the level of the intervals of the effects, such as {@code 99.77% CI}. */
+    /** Returns the factors, in the order of the values of a setting. */
+    public List<Factor> factors() {
+        return factors;
+    }
+
+    /** Returns the level of the interval of a {@linkplain Effect#uniform uniform} ratio, such as {@code 99.77% CI}. */
     public String intervalHeading() {
-        return OutcomeText.level(alpha) + " CI";
+        return OutcomeText.level(meanAlpha) + " CI";
     }
 
-    /** Returns whether the grid is large enough to show interactions, and small enough to search for them. */
-    public boolean examinesInteractions() {
-        return model.hasPairs() || factors.size() < 2;
+    /** Returns whether a row has only one fork, and so the {@link #ASSUMED_NOISE}. */
+    public boolean assumesNoise() {
+        return cells.stream().anyMatch(cell -> cell.isUsable() && cell.forks().size() == 1);
     }
 
-    /** Returns the values of an effect's factor that were never measured in the same setting as its best one. */
-    public List<String> uncompared(final Effect effect) {
-        final List<String> rest = new ArrayList<>(values.get(factors.indexOf(effect.factor())));
-        rest.remove(effect.best());
-        effect.losses().forEach(loss -> rest.remove(loss.value()));
-        return rest;
-    }
-
-    private Optional<Effect> effect(final int factor) {
-        String best = values.get(factor).get(0);
-        // With missing cells, a value may be comparable only with a later best one.
-        final Set<String> tried = new HashSet<>();
-        while (tried.add(best)) {
-            for (final String value : values.get(factor)) {
-                best = contrast(factor, best, value).loss() < 0 ? value : best;
-            }
-        }
-        final String reference = best;
-        final List<Contrast> losses = values.get(factor).stream()
-                .filter(value -> !value.equals(reference))
-                .map(value -> contrast(factor, reference, value))
-                .filter(contrast -> Double.isFinite(contrast.loss()))
-                .sorted(Comparator.comparingDouble(contrast -> -contrast.loss()))
-                .toList();
-        if (losses.isEmpty()) {
-            return Optional.empty();
-        }
-        final List<String> choices = new Effect(factors.get(factor), best, losses, Optional.empty()).choices();
-        return Optional.of(new Effect(factors.get(factor), best, losses, interaction(factor, choices)));
-    }
-
-    private Contrast contrast(final int factor, final String reference, final String value) {
-        final RatioEstimate ratio = model.ratio(factor, reference, value, cell -> true);
-        return new Contrast(metric, factors.get(factor), reference, value, "", ratio.withConfidence(1 - alpha), alpha);
-    }
-
-    private Optional<Contrast> interaction(final int factor, final List<String> choices) {
-        final List<Contrast> gains = new ArrayList<>();
-        for (int other = 0; other < factors.size() && model.hasPairs(); other++) {
-            for (final String setting : other == factor ? List.<String>of() : values.get(other)) {
-                for (final String choice : choices.subList(0, Math.min(MAX_CHOICES, choices.size()))) {
-                    gains.addAll(gains(factor, choice, other, setting));
+    /** The reference of a value is the first in the ranking that shares a setting with it. In a full grid, all have the same. */
+    private void addEffects(final int factor, final List<Cell> compared, final Optional<String> reference) {
+        final Map<String, Map<List<String>, Cell>> byValue = new LinkedHashMap<>();
+        compared.forEach(cell -> byValue.computeIfAbsent(cell.levels().get(factor), _ -> new LinkedHashMap<>())
+                .put(cell.setting(factor), cell));
+        final List<String> ranking = rank(byValue, reference);
+        final Map<List<String>, Integer> firstBySetting = new HashMap<>();
+        final List<Effect> ofFactor = new ArrayList<>();
+        for (int rank = 0; rank < ranking.size(); rank++) {
+            final String value = ranking.get(rank);
+            final Map<List<String>, Cell> own = byValue.getOrDefault(value, Map.of());
+            own.entrySet().stream()
+                    .filter(cell -> firstBySetting.containsKey(cell.getKey()))
+                    .min(Comparator.comparing((Map.Entry<List<String>, Cell> cell) ->
+                                    !cell.getValue().isUsable())
+                            .thenComparing(cell -> firstBySetting.getOrDefault(cell.getKey(), 0)))
+                    .map(cell -> firstBySetting.get(cell.getKey()))
+                    .map(ranking::get)
+                    .ifPresent(other ->
+                            ofFactor.add(effect(factor, value, own, other, byValue.getOrDefault(other, Map.of()))));
+            for (final Map.Entry<List<String>, Cell> cell : own.entrySet()) {
+                if (cell.getValue().isUsable()) {
+                    firstBySetting.putIfAbsent(cell.getKey(), rank);
                 }
             }
         }
-        return gains.stream().min(Comparator.comparingDouble(Contrast::loss));
+        ofFactor.sort(Comparator.comparingDouble(Effect::loss));
+        effects.addAll(ofFactor);
     }
 
-    /** Returns the values of a factor that are better than one of them, while another factor has a setting. */
-    private List<Contrast> gains(final int factor, final String reference, final int other, final String setting) {
-        final List<Contrast> gains = new ArrayList<>();
-        for (final String value : values.get(factor)) {
-            final RatioEstimate ratio = model.ratio(
-                    factor, reference, value, cell -> cell.get(other).equals(setting));
-            if (ratio.pValue() < interactionAlpha) {
-                gains.add(new Contrast(
-                        metric,
-                        factors.get(factor),
-                        reference,
-                        value,
-                        factors.get(other) + '=' + setting,
-                        ratio.withConfidence(1 - interactionAlpha),
-                        interactionAlpha));
+    /** Puts the given reference first, then the values with the most results, and among those the nearest to the best of each setting. */
+    private List<String> rank(final Map<String, Map<List<String>, Cell>> byValue, final Optional<String> reference) {
+        final Map<List<String>, Double> lowestCosts = new HashMap<>();
+        byValue.values()
+                .forEach(own -> own.forEach((setting, cell) -> {
+                    if (cell.isUsable()) {
+                        lowestCosts.merge(setting, cell.cost(metric), Math::min);
+                    }
+                }));
+        final Map<String, DoubleSummaryStatistics> losses = new LinkedHashMap<>();
+        byValue.forEach((value, own) -> losses.put(
+                value,
+                own.entrySet().stream()
+                        .filter(cell -> cell.getValue().isUsable())
+                        .mapToDouble(
+                                cell -> cell.getValue().cost(metric) - lowestCosts.getOrDefault(cell.getKey(), 0.0))
+                        .summaryStatistics()));
+        return losses.entrySet().stream()
+                .sorted(Comparator.comparing((Map.Entry<String, DoubleSummaryStatistics> value) ->
+                                !reference.equals(Optional.of(value.getKey())))
+                        .thenComparingLong(value -> -value.getValue().getCount())
+                        .thenComparingDouble(value -> value.getValue().getSum()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Effect effect(
+            final int factor,
+            final String value,
+            final Map<List<String>, Cell> own,
+            final String reference,
+            final Map<List<String>, Cell> ofReference) {
+        final Set<List<String>> settings = new LinkedHashSet<>(ofReference.keySet());
+        settings.addAll(own.keySet());
+        final List<Noise.Pair> pairs = new ArrayList<>();
+        final List<Contrast> contrasts = new ArrayList<>();
+        final List<Effect.Gap> gaps = new ArrayList<>();
+        for (final List<String> setting : settings) {
+            final Optional<Cell> cell = Optional.ofNullable(own.get(setting));
+            final Optional<Cell> base = Optional.ofNullable(ofReference.get(setting));
+            final String problem = cell.map(Cell::problem).orElse(Cell.NO_RESULT);
+            final String baseProblem = base.map(Cell::problem).orElse(Cell.NO_RESULT);
+            if (problem.isEmpty() && baseProblem.isEmpty()) {
+                final Noise.Pair pair = new Noise.Pair(base.orElseThrow(), cell.orElseThrow());
+                pairs.add(pair);
+                contrasts.add(new Contrast(metric, setting, noise.ratio(List.of(pair), factor, pairAlpha), pairAlpha));
+            } else if (problem.isEmpty() || baseProblem.isEmpty()) {
+                gaps.add(new Effect.Gap(setting, problem.isEmpty(), problem + baseProblem));
             }
         }
-        gains.removeIf(gain -> gain.verdict() != Verdict.BETTER);
-        return gains;
+        final Optional<Contrast> mean = pairs.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Contrast(metric, List.of(), noise.ratio(pairs, factor, meanAlpha), meanAlpha));
+        return new Effect(factors.get(factor), value, reference, contrasts, mean, gaps);
     }
 }

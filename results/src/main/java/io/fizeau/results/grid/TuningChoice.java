@@ -35,15 +35,26 @@ public record TuningChoice(ScenarioMember baseline, List<MetricComparison> final
                                 && !evaluation.run().tunedFrom(member.key()).isEmpty())
                         .flatMap(member -> evaluation.comparison(member, evaluation.leadMetric(scenario)).stream()))
                 .collect(Collectors.groupingBy(MetricComparison::baseline, LinkedHashMap::new, Collectors.toList()));
+        if (finalistsByBaseline.isEmpty()) {
+            return List.of();
+        }
+        final List<RowKey> centers = ParameterGrid.allOf(evaluation).stream()
+                .flatMap(grid -> grid.center().stream())
+                .toList();
         return finalistsByBaseline.values().stream()
-                .map(finalists -> of(evaluation, finalists))
+                .map(finalists -> of(evaluation, finalists, centers))
                 .toList();
     }
 
-    private static TuningChoice of(final RunEvaluation evaluation, final List<MetricComparison> unsorted) {
+    private static TuningChoice of(
+            final RunEvaluation evaluation, final List<MetricComparison> unsorted, final List<RowKey> centers) {
+        // Among rows that are the same within the margin, the best is the one whose effects are known.
         final List<MetricComparison> finalists = unsorted.stream()
                 .sorted(Comparator.comparing((MetricComparison each) -> each.verdict() != Verdict.BETTER)
-                        .thenComparingDouble(MetricComparison::logRegression))
+                        .thenComparingDouble(each -> each.logRegression()
+                                - (centers.contains(each.row())
+                                        ? Math.log1p(each.metric().threshold())
+                                        : 0)))
                 .toList();
         final MetricComparison best = finalists.get(0);
         final List<ScenarioMember> ties = finalists.stream()
@@ -80,6 +91,11 @@ public record TuningChoice(ScenarioMember baseline, List<MetricComparison> final
     /** Returns the best finalist's comparison, if it is shown to be better than the baseline. */
     public Optional<MetricComparison> winner() {
         return Optional.of(finalists.get(0)).filter(best -> best.verdict() == Verdict.BETTER);
+    }
+
+    /** Returns the row of the winner, or else that of the baseline. */
+    public RowKey best() {
+        return winner().map(MetricComparison::row).orElse(baseline.key());
     }
 
     /** Returns {@code best} for the winner, {@code tie} for one of the ties, and otherwise an empty string. */

@@ -66,6 +66,23 @@ public record MetricValue(Metric metric, double value, Summary forks, Uncertaint
                 metric.withAggregation(Aggregation.GEOMETRIC_MEAN), mean, forks, uncertainty, isLowerBound);
     }
 
+    /** Returns a copy in ns or 1/s if the unit is one of JMH's times or rates, as a score is printed. */
+    public MetricValue inCommonUnit() {
+        final double nsPerOp = ForkMetrics.nsPerOp(metric.unit());
+        final double factor = Double.isNaN(nsPerOp) ? ForkMetrics.opsPerSecond(metric.unit()) : nsPerOp;
+        if (Double.isNaN(factor)) {
+            return this;
+        }
+        return new MetricValue(
+                Double.isNaN(nsPerOp)
+                        ? Metric.higherIsBetter(metric.id(), metric.label(), "1/s")
+                        : Metric.lowerIsBetter(metric.id(), metric.label(), "ns"),
+                factor * value,
+                new Summary(forks.count(), factor * forks.median(), factor * forks.min(), factor * forks.max()),
+                uncertainty,
+                isLowerBound);
+    }
+
     /** Returns whether a comparison has raised this value to the metric's floor. */
     private boolean isRaised() {
         return value == metric.floor() && forks.max() < value;

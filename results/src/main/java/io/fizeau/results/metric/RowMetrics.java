@@ -3,8 +3,11 @@ package io.fizeau.results.metric;
 import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.LinkParameter;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.LoadModel;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
@@ -52,6 +55,39 @@ public final class RowMetrics {
                 .filter(label -> JarMetrics.of(row).stream()
                         .noneMatch(metric -> metric.label().equals(label)))
                 .flatMap(label -> findDeclaration(row, label).stream());
+    }
+
+    /**
+     * Returns the secondary results that a benchmark without a suite declares: the methods of its group, and its counters. A JMH file
+     * does not mark them. They are named like a field there, and have the unit of the score or of events.
+     */
+    public static Stream<Metric> ofBenchmark(final Row row) {
+        return Stream.concat(
+                JarMetrics.of(row).stream(),
+                ofProfilers(row)
+                        .filter(metric -> metric.id().chars().allMatch(Character::isJavaIdentifierPart))
+                        .filter(metric -> List.of(row.unit(), "#").contains(metric.unit())));
+    }
+
+    /**
+     * Returns the metric that a value of {@code --metric} names, if the row has it.
+     *
+     * @param selection an ID, or a counter with its direction, such as {@code delivered=higher}.
+     */
+    public static Optional<Metric> selected(final Row row, final String selection) {
+        final String[] parts = selection.split("=", 2);
+        if (parts.length == 1) {
+            return find(row, selection)
+                    .map(RowMetric::metric)
+                    .map(metric ->
+                            metric.better() == MetricDirection.NEITHER ? metric.withKind(MetricKind.COUNTER) : metric);
+        }
+        return ofBenchmark(row)
+                .filter(metric -> metric.label().equals(parts[0]) && metric.better() == MetricDirection.NEITHER)
+                .filter(_ -> RunChecks.COUNTER_DIRECTIONS.contains(parts[1]))
+                .map(metric -> metric.withKind(MetricKind.COUNTER)
+                        .withDirection(parts[1].equals("higher") ? MetricDirection.HIGHER : MetricDirection.LOWER))
+                .findFirst();
     }
 
     /** Returns the metric with the given id, or empty if no fork of the row has a value for it. */

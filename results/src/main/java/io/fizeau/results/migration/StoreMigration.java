@@ -29,7 +29,8 @@ public final class StoreMigration {
             new Version(11, SINCE_10, StoreMigration::from11),
             new Version(12, SINCE_10, tables -> {}),
             new Version(13, SINCE_10 + " effects", StoreMigration::from13),
-            new Version(14, SINCE_10 + " effects", tables -> tables.select("*, 'mixed' AS host_state", "metrics")));
+            new Version(14, SINCE_10 + " effects", tables -> tables.select("*, 'mixed' AS host_state", "metrics")),
+            new Version(15, SINCE_10 + " effects", _ -> {}));
 
     private static final Renames WAIT_STRATEGIES = new Renames("""
             ^spinning$ spin

@@ -3,16 +3,19 @@ package io.fizeau.results.report;
 import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.grid.Contrast;
 import io.fizeau.results.grid.Effect;
+import io.fizeau.results.grid.EffectText;
 import io.fizeau.results.grid.Effects;
 import io.fizeau.results.grid.ParameterGrid;
 import io.fizeau.results.stats.RatioEstimate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The effects of each grid as a forest plot. Stateless. */
 final class EffectCharts {
-    /** A chart of more values is unreadable, and the table has the largest. */
+    /** A chart of more values is unreadable. */
     private static final int MAX_VALUES = 60;
 
     private EffectCharts() {}
@@ -23,46 +26,80 @@ final class EffectCharts {
                 .toList();
     }
 
+    /** The ratios between sizes would dwarf those between the choices, and the charts of the scores show them. */
     private static Optional<Chart> chart(final ParameterGrid grid, final Palette palette) {
         final Effects effects = grid.effects();
-        final List<String> names = new ArrayList<>();
-        final List<ChartSeries> series = new ArrayList<>();
-        for (final Effect effect : effects.all()) {
-            final List<ChartPoint> points = new ArrayList<>(
-                    List.of(ChartPoint.at(names.size(), 1).withNote(effect.matters() ? "best" : "reference")));
-            names.add(effect.factor() + '=' + effect.best());
-            for (int i = effect.losses().size() - 1; i >= 0; i--) {
-                final Contrast loss = effect.losses().get(i);
-                final RatioEstimate ratio = loss.ratio();
-                final boolean hasInterval =
-                        RatioCharts.isPlausible(ratio.low()) && RatioCharts.isPlausible(ratio.high());
-                if (RatioCharts.isPlausible(ratio.ratio())) {
-                    points.add(new ChartPoint(
-                            names.size(),
-                            ratio.ratio(),
-                            hasInterval ? ratio.low() : ratio.ratio(),
-                            hasInterval ? ratio.high() : ratio.ratio(),
-                            PointKind.VALID,
-                            loss.outcome()));
-                    names.add(effect.factor() + '=' + loss.value());
-                }
-            }
-            series.add(new ChartSeries("", palette.colour(effect.factor()), SeriesKind.POINTS, points));
-        }
-        if (names.isEmpty() || names.size() > MAX_VALUES) {
+        final boolean hasChoice = effects.factors().stream().anyMatch(grid::isChoice);
+        final List<Effect> drawable = effects.all().stream()
+                .filter(effect -> !hasChoice || grid.isChoice(effect.factor()))
+                .filter(effect -> !effect.pairs().isEmpty()
+                        && effect.pairs().stream()
+                                .allMatch(pair ->
+                                        RatioCharts.isPlausible(pair.ratio().ratio())))
+                .toList();
+        if (drawable.isEmpty()) {
             return Optional.empty();
         }
+        final boolean hasRanges =
+                drawable.stream().anyMatch(effect -> effect.pairs().size() > 1);
+        final List<String> names = new ArrayList<>();
+        final Map<String, List<ChartPoint>> pointsByFactor = new LinkedHashMap<>();
+        for (final Effect effect : drawable.subList(0, Math.min(MAX_VALUES, drawable.size()))) {
+            pointsByFactor
+                    .computeIfAbsent(effect.factor().name(), _ -> new ArrayList<>())
+                    .add(hasRanges ? withRange(names.size(), effect) : withInterval(names.size(), effect));
+            names.add(effect.factor().label(effect.value()) + " vs " + effect.reference());
+        }
+        final List<ChartSeries> series = new ArrayList<>();
+        pointsByFactor.forEach(
+                (factor, points) -> series.add(new ChartSeries("", palette.colour(factor), SeriesKind.POINTS, points)));
         series.add(new ChartSeries("", Palette.NEUTRAL, SeriesKind.REFERENCE, List.of(ChartPoint.at(0, 1))));
         return Optional.of(new Chart(
                         "effects",
                         grid.title() + '.',
-                        "The ratio of " + grid.metric().label()
-                                + " to that with the best value, averaged over the other settings.",
+                        "The ratio of " + grid.metric().label() + " between two values, with all else equal."
+                                + (hasRanges
+                                        ? " The bar covers all other settings, and the point is their median."
+                                        : "")
+                                + (names.size() < drawable.size()
+                                        ? " The table has " + (drawable.size() - names.size()) + " more."
+                                        : ""),
                         new ChartAxis("", AxisUnit.NUMBER, AxisScale.NAMES),
                         new ChartAxis(
-                                "ratio to the best value, " + effects.intervalHeading(), AxisUnit.RATIO, AxisScale.LOG),
+                                hasRanges ? "ratio" : "ratio, " + effects.intervalHeading(),
+                                AxisUnit.RATIO,
+                                AxisScale.LOG),
                         names,
                         series)
                 .horizontal());
+    }
+
+    private static ChartPoint withRange(final int index, final Effect effect) {
+        final double[] ratios = effect.pairs().stream()
+                .mapToDouble(pair -> pair.ratio().ratio())
+                .sorted()
+                .toArray();
+        return new ChartPoint(
+                index,
+                Math.sqrt(ratios[(ratios.length - 1) / 2] * ratios[ratios.length / 2]),
+                ratios[0],
+                ratios[ratios.length - 1],
+                PointKind.VALID,
+                effect.uniform()
+                        .map(Contrast::outcome)
+                        .orElseGet(() -> (effect.matters() ? "" : "unclear: ") + EffectText.range(effect.pairs())));
+    }
+
+    private static ChartPoint withInterval(final int index, final Effect effect) {
+        final Contrast contrast = effect.mean().orElseThrow();
+        final RatioEstimate ratio = contrast.ratio();
+        final boolean hasInterval = RatioCharts.isPlausible(ratio.low()) && RatioCharts.isPlausible(ratio.high());
+        return new ChartPoint(
+                index,
+                ratio.ratio(),
+                hasInterval ? ratio.low() : ratio.ratio(),
+                hasInterval ? ratio.high() : ratio.ratio(),
+                PointKind.VALID,
+                contrast.outcome());
     }
 }

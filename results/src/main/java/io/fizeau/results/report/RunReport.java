@@ -69,9 +69,7 @@ public final class RunReport {
         final Document document = table.document(true);
         page.document(document);
         page.paragraph(Phrases.joinNonEmpty(" ", document.title(), startTime(run)));
-        if (run.hasManifest()) {
-            page.details("All columns, and the warnings of each row", () -> page.document(table.document(false)));
-        }
+        page.details("All columns, and the warnings of each row", () -> page.document(table.document(false)));
     }
 
     private static String startTime(final Run run) {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The identity of a row: a benchmark and its parameter values.
@@ -14,6 +15,8 @@ import java.util.stream.Collectors;
  * @param params sorted by name.
  */
 public record RowKey(String benchmark, Map<String, String> params) {
+    private static final int HASH_FACTOR = 1_000_003;
+
     /** Copies and sorts the parameters. */
     public RowKey {
         params = Collections.unmodifiableMap(new TreeMap<>(params));
@@ -86,6 +89,21 @@ public record RowKey(String benchmark, Map<String, String> params) {
                 .with("impair", param("impair"))
                 .with("params", params)
                 .with("benchmark_full", benchmark);
+    }
+
+    /** A map's own hash code is a sum over its entries, which is the same for many rows of a grid. */
+    @Override
+    public int hashCode() {
+        int hash = benchmark.hashCode();
+        for (final String value : params.values()) {
+            hash = HASH_FACTOR * hash + value.hashCode();
+        }
+        return hash;
+    }
+
+    @Override
+    public boolean equals(final @Nullable Object other) {
+        return other instanceof RowKey key && benchmark.equals(key.benchmark) && params.equals(key.params);
     }
 
     @Override

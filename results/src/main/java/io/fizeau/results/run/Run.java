@@ -25,7 +25,20 @@ public record Run(
         boolean hasManifest,
         List<Row> rows,
         List<String> problems,
-        List<Intervention> interventions) {
+        List<Intervention> interventions,
+        RunIndex index) {
+    /** Creates a run with its index. */
+    public Run(
+            final Path location,
+            final RunFiles files,
+            final Manifest manifest,
+            final boolean hasManifest,
+            final List<Row> rows,
+            final List<String> problems,
+            final List<Intervention> interventions) {
+        this(location, files, manifest, hasManifest, rows, problems, interventions, new RunIndex(manifest, rows));
+    }
+
     /** Returns the interventions of one row, in their order. */
     public List<Intervention> interventions(final RowKey key) {
         return interventions.stream()
@@ -36,7 +49,7 @@ public record Run(
 
     /** Returns the row with the given key, if any. */
     public Optional<Row> row(final RowKey key) {
-        return rows.stream().filter(r -> r.key().equals(key)).findFirst();
+        return index.row(key);
     }
 
     /** Returns the run with only some of its forks, and without the rows that then have none. The manifest is the same. */
@@ -87,6 +100,12 @@ public record Run(
         return hasManifest && manifest.comparison().order().containsKey(TuningStage.PARAMETER) && !manifest.isJarRun();
     }
 
+    /** Returns whether the run is a JMH file, or that of a jar which is compared with no other. */
+    public boolean listsScores() {
+        return !hasManifest
+                || (manifest.isJarRun() && manifest.comparison().variants().size() == 1);
+    }
+
     /** Returns the name of the run folder or file. */
     public String name() {
         return String.valueOf(location.getFileName());
@@ -120,7 +139,7 @@ public record Run(
 
     /** Returns the {@linkplain SpecLabels label} of a spec among those of this run. */
     public String transportName(final String spec) {
-        return SpecLabels.of(manifest).label(spec);
+        return index.labels().label(spec);
     }
 
     /** Returns whether the run measured servers that got a fixed request. */

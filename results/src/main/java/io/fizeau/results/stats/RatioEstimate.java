@@ -99,7 +99,7 @@ public record RatioEstimate(
     }
 
     /** Returns the estimate for a difference of logarithms that has Student's distribution. */
-    static RatioEstimate ofLogs(
+    private static RatioEstimate ofLogs(
             final int pairs,
             final int baseCount,
             final int candidateCount,

@@ -7,8 +7,7 @@ import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberParser;
 import io.fizeau.results.document.ParsedNumber;
-import io.fizeau.results.grid.Contrast;
-import io.fizeau.results.grid.Effect;
+import io.fizeau.results.grid.EffectRecord;
 import io.fizeau.results.grid.ParameterGrid;
 import io.fizeau.results.grid.TuningChoice;
 import io.fizeau.results.metric.CurvePoint;
@@ -155,25 +154,24 @@ final class RunRecords {
     }
 
     private void addEffects(final ParameterGrid grid) {
-        for (final Contrast contrast :
-                grid.effects().all().stream().flatMap(Effect::contrasts).toList()) {
-            final RatioEstimate ratio = contrast.ratio();
+        for (final EffectRecord record : EffectRecord.allOf(grid)) {
+            final RatioEstimate ratio = record.ratio();
             sink.add(
                     StoreTable.EFFECTS,
                     runName,
-                    grid.firstRow().simpleName(),
+                    grid.benchmark(),
                     grid.title(),
                     grid.metric().id(),
-                    textOrNull(contrast.factor()),
-                    textOrNull(contrast.value()),
-                    textOrNull(contrast.reference()),
-                    textOrNull(contrast.condition()),
+                    textOrNull(record.effect().factor().name()),
+                    textOrNull(record.effect().value()),
+                    textOrNull(record.effect().reference()),
+                    textOrNull(record.condition()),
                     finiteOrNull(ratio.ratio()),
                     finiteOrNull(ratio.low()),
                     finiteOrNull(ratio.high()),
-                    Double.isNaN(ratio.low()) ? null : 1 - contrast.alpha(),
-                    contrast.verdict().name(),
-                    contrast.outcome());
+                    finiteOrNull(record.confidence()),
+                    record.verdict().name(),
+                    record.outcome());
         }
     }
 

@@ -81,7 +81,7 @@ public enum StoreTable {
      * The format version of a store. Increment it whenever a column, a stored name or the aggregation of a metric changes, and add a step
      * to {@code StoreMigration}. A store would otherwise mix both formats. The launcher and the Python package have the same version.
      */
-    public static final String SCHEMA = "fizeau.store/15";
+    public static final String SCHEMA = "fizeau.store/16";
 
     private final String definition;
 

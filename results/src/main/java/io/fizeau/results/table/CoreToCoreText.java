@@ -157,7 +157,7 @@ final class CoreToCoreText {
 
     /** Returns whether a row has missed a state that another row of its scenario has met. */
     private boolean hasRowInOneState(final List<ScenarioMember> members, final double boundaryNs) {
-        // The rows of a screening have no ratio, and their model counts the states as noise.
+        // The rows of a screening only select those of the confirmation.
         return members.stream()
                 .filter(member -> !TuningStage.SCREENING.includes(member.key().params())
                         && member.row().state().isEmpty())

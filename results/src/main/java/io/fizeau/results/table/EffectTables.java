@@ -1,166 +1,245 @@
 package io.fizeau.results.table;
 
 import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.compare.Scenario;
-import io.fizeau.results.compare.ScenarioMember;
-import io.fizeau.results.compare.Verdict;
+import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
 import io.fizeau.results.document.Fields;
 import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
-import io.fizeau.results.document.Phrases;
-import io.fizeau.results.document.ShellCommand;
-import io.fizeau.results.grid.Contrast;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.grid.Effect;
+import io.fizeau.results.grid.EffectRecord;
+import io.fizeau.results.grid.EffectText;
 import io.fizeau.results.grid.Effects;
+import io.fizeau.results.grid.Factor;
 import io.fizeau.results.grid.ParameterGrid;
 import io.fizeau.results.grid.TuningChoice;
-import io.fizeau.results.run.Row;
-import io.fizeau.results.run.SpecOptions;
-import io.fizeau.results.run.TuningStage;
+import io.fizeau.results.run.RowKey;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The effects of a run's grids, and the answers of a tuning, as text and as JSON. Stateless. */
+/** The effects of a run's grids, as text and as JSON. Not thread-safe. */
 public final class EffectTables {
-    private static final String ANY = "any";
-    private static final int MAX_LISTED_CHOICES = 3;
+    /** With the header and the notes, that fills a screen. */
+    private static final int MAX_LINES = 21;
 
-    private EffectTables() {}
+    /** A tuning's confirmation follows on the same screen. */
+    private static final int MAX_TUNING_LINES = 12;
 
-    /** Returns a table for each grid. */
-    public static List<DocumentTable> tables(final RunEvaluation evaluation) {
+    private final RunEvaluation evaluation;
+    private final Set<RowKey> bestRows;
+    private final List<Comparison> comparisons = new ArrayList<>();
+
+    /** The values of one factor that have the same reference. */
+    private record Comparison(ParameterGrid grid, Effects effects, List<Effect> values) {
+        Factor factor() {
+            return values.getFirst().factor();
+        }
+
+        /** Returns the values that deserve a line of their own in the default output, the most important first. */
+        List<Effect> notable() {
+            if (!grid.isChoice(factor())) {
+                return values.stream().filter(Effect::isReversal).toList();
+            }
+            return values.size() <= 2
+                            || values.stream()
+                                    .anyMatch(each ->
+                                            each.matters() || !each.gaps().isEmpty())
+                    ? values
+                    : List.of();
+        }
+    }
+
+    /** A step in filling the screen: one of the {@link #comparisons} gets these lines, and one for its other values. */
+    private record Step(int comparison, List<Effect> named) {}
+
+    private EffectTables(final RunEvaluation evaluation) {
+        this.evaluation = evaluation;
+        this.bestRows =
+                TuningChoice.allOf(evaluation).stream().map(TuningChoice::best).collect(Collectors.toSet());
+        ParameterGrid.allOf(evaluation).forEach(this::addComparisons);
+    }
+
+    /**
+     * Returns a table for each grid.
+     *
+     * @param isAbridged whether all tables together must fit a screen.
+     */
+    public static List<DocumentTable> tables(final RunEvaluation evaluation, final boolean isAbridged) {
+        final EffectTables tables = new EffectTables(evaluation);
+        final Collection<Step> shown = isAbridged
+                ? tables.firstScreen()
+                : IntStream.range(0, tables.comparisons.size())
+                        .mapToObj(i -> new Step(i, tables.comparisons.get(i).values()))
+                        .toList();
+        return tables.tables(shown, tables.notes(shown));
+    }
+
+    /** The choices lead, and among the parameters the largest effect. */
+    private void addComparisons(final ParameterGrid grid) {
+        final Effects effects = grid.effects();
+        effects.all().stream()
+                .collect(Collectors.groupingBy(
+                        effect -> List.of(effect.factor().name(), effect.reference()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .map(values -> new Comparison(grid, effects, values))
+                .sorted(Comparator.comparing((Comparison each) -> !grid.isBaseline(each.factor()))
+                        .thenComparing(each -> each.factor().kind())
+                        .thenComparing(each -> !grid.isChoice(each.factor()))
+                        .thenComparingDouble(each -> -each.values().getLast().loss()))
+                .forEach(comparisons::add);
+    }
+
+    /** Gives each choice of each grid one line after the other while there is room, and then the other factors. */
+    private Collection<Step> firstScreen() {
+        final int maxLines = evaluation.run().isTuning() ? MAX_TUNING_LINES : MAX_LINES;
+        final List<Step> steps = new ArrayList<>();
+        for (int i = 0; i < comparisons.size(); i++) {
+            final List<Effect> notable = comparisons.get(i).notable();
+            for (int count = 0; count <= Math.min(maxLines, notable.size()); count++) {
+                steps.add(new Step(i, notable.subList(0, count)));
+            }
+        }
+        steps.sort(Comparator.comparingInt(this::priority)
+                .thenComparingInt(step -> step.named().size()));
+        Map<Integer, Step> shown = new TreeMap<>();
+        final Set<Integer> full = new HashSet<>();
+        for (final Step step : steps) {
+            final Map<Integer, Step> more = new TreeMap<>(shown);
+            more.put(step.comparison(), step);
+            if (shown.isEmpty() || (!full.contains(step.comparison()) && height(more.values()) <= maxLines)) {
+                shown = more;
+            } else if (shown.containsKey(step.comparison())) {
+                full.add(step.comparison());
+            } else {
+                break;
+            }
+        }
+        return shown.values();
+    }
+
+    private int priority(final Step step) {
+        final Comparison comparison = comparisons.get(step.comparison());
+        if (comparison.grid().isBaseline(comparison.factor())) {
+            return 0;
+        }
+        return comparison.grid().isChoice(comparison.factor()) ? 1 : 2;
+    }
+
+    private int height(final Collection<Step> shown) {
+        return tables(shown, List.of()).stream()
+                .flatMap(table -> table.grid().fittedTo(Document.NARROW_WIDTH).stream())
+                .mapToInt(block -> 1 + block.toText().size())
+                .sum();
+    }
+
+    private List<DocumentTable> tables(final Collection<Step> shown, final List<LabeledText> notes) {
+        final Collection<List<Step>> byGrid = shown.stream()
+                .collect(Collectors.groupingBy(
+                        step -> comparisons.get(step.comparison()).grid(), LinkedHashMap::new, Collectors.toList()))
+                .values();
         final List<DocumentTable> tables = new ArrayList<>();
-        final List<ParameterGrid> grids = ParameterGrid.allOf(evaluation);
-        for (final ParameterGrid parameters : grids) {
-            final Effects effects = parameters.effects();
-            final Grid grid = new Grid(
-                    GridColumn.left(parameters.title()),
-                    GridColumn.left("best"),
-                    GridColumn.left(
-                            "effect on " + parameters.metric().label() + " (" + effects.intervalHeading() + ')'));
-            final List<LabeledText> footer = new ArrayList<>();
-            for (final Effect effect : effects.all()) {
-                final Contrast size = effect.size();
-                final boolean isNamed = size.verdict() != Verdict.EQUIVALENT;
-                grid.add(List.of(
-                        "  " + effect.factor(),
-                        choices(effect, effects.examinesInteractions()),
-                        (isNamed ? size.value() + (size.verdict() == Verdict.INCONCLUSIVE ? ": " : " is ") : "")
-                                + size.outcome()
-                                + (effect.interaction().isPresent() && !effect.matters() ? " on average" : "")));
-                if (!effects.uncompared(effect).isEmpty()) {
-                    footer.add(new LabeledText(
-                            "  omitted",
-                            effect.factor() + '=' + String.join(",", effects.uncompared(effect))
-                                    + " was measured in no setting together with " + effect.best()));
-                }
-                effect.interaction()
-                        .ifPresent(gain -> footer.add(new LabeledText(
-                                "  but",
-                                "with " + gain.condition() + ", " + gain.factor() + '=' + gain.value() + " is "
-                                        + gain.outcome() + " than " + gain.reference())));
-            }
-            if (!effects.examinesInteractions()) {
-                footer.add(new LabeledText(
-                        "  pairs", "Interactions were not examined: the grid has too many values, or too few forks."));
-            }
-            if (!evaluation.run().hasManifest() && parameters.equals(grids.get(grids.size() - 1))) {
-                footer.add(new LabeledText(
-                        "  order", "The rows were not interleaved, so an effect includes any drift of the host."));
-            }
-            if (!effects.all().isEmpty()) {
-                tables.add(new DocumentTable("", grid, footer));
-            }
+        for (final List<Step> steps : byGrid) {
+            tables.add(new DocumentTable("", table(steps), tables.size() == byGrid.size() - 1 ? notes : List.of()));
         }
         return tables;
     }
 
-    private static String choices(final Effect effect, final boolean examinesInteractions) {
-        final List<String> choices = effect.choices();
-        if (!effect.matters()) {
-            if (effect.interaction().isPresent()) {
-                return "depends";
+    private Grid table(final List<Step> steps) {
+        final List<List<String>> lines = new ArrayList<>();
+        boolean hasInterval = false;
+        for (final Step step : steps) {
+            final Comparison comparison = comparisons.get(step.comparison());
+            final List<Effect> rest = rest(step);
+            final Factor factor = comparison.factor();
+            final String reference = comparison.values().getFirst().reference();
+            for (final Effect effect : rest.isEmpty() ? comparison.values() : step.named()) {
+                lines.add(List.of(
+                        "  " + factor.label(effect.value()),
+                        reference,
+                        EffectText.of(effect, comparison.effects().factors())));
+                hasInterval |= effect.uniform().isPresent();
             }
-            return effect.losses().stream().allMatch(loss -> loss.verdict() == Verdict.EQUIVALENT)
-                    ? ANY + (examinesInteractions ? "" : ", on average")
-                    : "unknown";
+            if (!rest.isEmpty()) {
+                lines.add(
+                        List.of("  " + rest.size() + " other " + factor.plural(), reference, EffectText.summary(rest)));
+            }
         }
-        return choices.size() <= MAX_LISTED_CHOICES
-                ? String.join(" or ", choices)
-                : effect.best() + " or " + (choices.size() - 1) + " others";
+        final Comparison first = comparisons.get(steps.getFirst().comparison());
+        final Grid table = new Grid(
+                GridColumn.left(first.grid().title()),
+                GridColumn.left(first.grid().center().filter(bestRows::contains).isPresent() ? "vs best" : "vs"),
+                GridColumn.left("effect on " + first.grid().metric().label()
+                        + (hasInterval ? " (" + first.effects().intervalHeading() + ')' : "")));
+        lines.forEach(table::add);
+        return table;
     }
 
-    /** Returns the best spec of each tuning, ready to paste, and its ties. */
-    static List<LabeledText> answers(final RunEvaluation evaluation) {
-        final List<TuningChoice> choices = TuningChoice.allOf(evaluation);
-        final List<LabeledText> lines = new ArrayList<>();
-        for (final TuningChoice choice : choices) {
-            final Scenario scenario = evaluation.scenario(choice.baseline().key());
-            final String prefix = choices.size() == 1
-                    ? ""
-                    : Phrases.joinNonEmpty(", ", scenario.suite().title(), scenario.titleWithout(TuningStage.PARAMETER))
-                            + ": ";
-            final boolean isTested =
-                    choice.finalists().stream().anyMatch(each -> each.verdict().isTested());
-            final String baseline = baselineSpec(choice);
-            lines.add(new LabeledText(
-                    "best",
-                    prefix
-                            + choice.winner()
-                                    .map(best -> ShellCommand.quoted(best.row().transport()) + " is "
-                                            + best.outcomeText() + " than "
-                                            + baseline)
-                                    .orElse(
-                                            isTested
-                                                    ? "keep " + baseline + ": no combination was shown to be better"
-                                                    : "unknown, because the confirmation has no verdict")));
-            LabeledText.of(
-                            "ties",
-                            List.of(choice.ties().stream()
-                                    .map(ScenarioMember::name)
-                                    .collect(Collectors.joining(", "))))
-                    .forEach(lines::add);
-        }
-        return lines;
+    /** Returns the values that share a line; none if that would have only one. */
+    private List<Effect> rest(final Step step) {
+        final Set<String> named = step.named().stream().map(Effect::value).collect(Collectors.toSet());
+        final List<Effect> rest = comparisons.get(step.comparison()).values().stream()
+                .filter(effect -> !named.contains(effect.value()))
+                .toList();
+        return rest.size() > 1 ? rest : List.of();
     }
 
-    /** Returns the spec of the baseline, with the value that the run derived for any tuned option that it lacks. */
-    private static String baselineSpec(final TuningChoice choice) {
-        final Row row = choice.baseline().row();
-        final Map<String, String> tuned =
-                SpecOptions.parse(choice.finalists().get(0).row().transport()).values();
-        final String derived = row.successfulForks().stream()
-                .flatMap(fork -> DerivedSettings.of(row, fork).entrySet().stream())
-                .filter(option -> tuned.containsKey(option.getKey()))
-                .map(option -> option.getKey() + '=' + option.getValue())
+    private List<LabeledText> notes(final Collection<Step> shown) {
+        final List<LabeledText> notes = new ArrayList<>();
+        if (shown.size() < comparisons.size()) {
+            notes.add(new LabeledText(
+                    "  more",
+                    "'show --full' has each value, and "
+                            + NumberFormats.pluralize(comparisons.size() - shown.size(), "further comparison") + '.'));
+        }
+        if (shown.stream()
+                .map(step -> comparisons.get(step.comparison()).effects())
                 .distinct()
-                .collect(Collectors.joining(", "));
-        return ShellCommand.quoted(row.key().transport()) + (derived.isEmpty() ? "" : " (with " + derived + ')');
+                .anyMatch(Effects::assumesNoise)) {
+            notes.add(new LabeledText(
+                    "  noise",
+                    "A row with one fork is assumed to vary by " + Math.round(100 * Effects.ASSUMED_NOISE)
+                            + "% between forks, or more if its iterations do."));
+        }
+        if (!evaluation.run().hasManifest()) {
+            notes.add(new LabeledText(
+                    "  order", "The rows were not interleaved, so an effect includes any drift of the host."));
+        }
+        return notes;
     }
 
-    /** Returns a record for each value of a factor but its best one, and for each interaction. */
+    /** Returns the records of the table {@code effects}. */
     static List<Fields> records(final RunEvaluation evaluation) {
         final List<Fields> records = new ArrayList<>();
         for (final ParameterGrid grid : ParameterGrid.allOf(evaluation)) {
-            grid.effects().all().stream()
-                    .flatMap(Effect::contrasts)
-                    .forEach(contrast -> records.add(new Fields()
-                            .with("benchmark", grid.firstRow().simpleName())
-                            .with("title", grid.title())
-                            .with("metric", grid.metric().id())
-                            .with("parameter", contrast.factor())
-                            .with("value", contrast.value())
-                            .with("reference", contrast.reference())
-                            .with("condition", contrast.condition())
-                            .with("ratio", contrast.ratio().ratio())
-                            .with("ratio_low", contrast.ratio().low())
-                            .with("ratio_high", contrast.ratio().high())
-                            .with("confidence", 1 - contrast.alpha())
-                            .with("verdict", contrast.verdict().name())));
+            for (final EffectRecord record : EffectRecord.allOf(grid)) {
+                records.add(new Fields()
+                        .with("benchmark", grid.benchmark())
+                        .with("title", grid.title())
+                        .with("metric", grid.metric().id())
+                        .with("parameter", record.effect().factor().name())
+                        .with("value", record.effect().value())
+                        .with("reference", record.effect().reference())
+                        .with("condition", record.condition())
+                        .with("ratio", record.ratio().ratio())
+                        .with("ratio_low", record.ratio().low())
+                        .with("ratio_high", record.ratio().high())
+                        .with("confidence", record.confidence())
+                        .with("verdict", record.verdict().name()));
+            }
         }
         return records;
     }

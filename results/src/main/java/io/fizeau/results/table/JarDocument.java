@@ -3,14 +3,10 @@ package io.fizeau.results.table;
 import io.fizeau.results.compare.ComparisonTable;
 import io.fizeau.results.compare.MetricComparison;
 import io.fizeau.results.compare.RunEvaluation;
-import io.fizeau.results.compare.Scenario;
 import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
-import io.fizeau.results.document.Grid;
-import io.fizeau.results.document.GridColumn;
 import io.fizeau.results.document.LabeledText;
-import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.validity.RowNote;
@@ -22,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The result of a run that compared JMH jars: one line per comparison, the benchmarks with the largest changes first. Not thread-safe. */
+/**
+ * The result of a run of JMH jars: one line per comparison, the benchmarks with the largest changes first. A jar without a baseline has
+ * its effects and scores. Not thread-safe.
+ */
 final class JarDocument {
     private final RunEvaluation evaluation;
     private final Run run;
@@ -62,35 +61,18 @@ final class JarDocument {
         footer.addAll(new ProfileTables(evaluation, false).footer());
         LabeledText.of("errors", run.problems()).forEach(footer::add);
         footer.add(RunDocument.details(run));
-        // A gate asks only what has changed.
         final List<DocumentTable> tables =
-                new ArrayList<>(evaluation.checks().failOnRegression() ? List.of() : EffectTables.tables(evaluation));
+                new ArrayList<>(run.listsScores() ? EffectTables.tables(evaluation, true) : List.of());
         if (!run.rows().isEmpty()) {
-            tables.add(hasBaseline() ? 0 : tables.size(), new DocumentTable(grid()));
+            tables.addAll(mainTables());
         }
         return new Document(Document.NARROW_WIDTH, new RunHeader(run).headline(), header, tables, List.of(), footer);
     }
 
-    Grid grid() {
-        if (hasBaseline()) {
-            return ComparisonTable.outcomes(comparisons, this::name);
-        }
-        final Grid grid = new Grid(
-                GridColumn.left("benchmark"),
-                GridColumn.left("metric"),
-                GridColumn.right("value"),
-                GridColumn.left("range of forks"));
-        for (final Scenario scenario : evaluation.scenarios()) {
-            for (final ScenarioMember member : scenario.members()) {
-                final MetricValue value = evaluation.value(member, evaluation.leadMetric(scenario));
-                grid.add(List.of(names.name(member.key()), value.metric().label(), value.text(), value.rangeText()));
-            }
-        }
-        return grid;
-    }
-
-    private boolean hasBaseline() {
-        return run.manifest().comparison().variants().size() != 1;
+    List<DocumentTable> mainTables() {
+        return run.listsScores()
+                ? new ScoreTables(evaluation, false, SuiteTable::invalidity).tables()
+                : List.of(new DocumentTable(ComparisonTable.outcomes(comparisons, this::name)));
     }
 
     private String name(final MetricComparison comparison) {

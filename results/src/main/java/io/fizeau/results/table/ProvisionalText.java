@@ -7,7 +7,6 @@ import io.fizeau.results.compare.ScenarioMember;
 import io.fizeau.results.document.ControlCharacters;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.DocumentTable;
-import io.fizeau.results.document.Grid;
 import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.JarRows;
@@ -58,11 +57,12 @@ public final class ProvisionalText {
                     .map(scenarios -> new OutcomeTable(evaluation, scenarios).table(width))
                     .toList();
         }
-        final Grid grid = new JarDocument(evaluation).grid();
-        if (grid.width() > width) {
-            grid.limitFirstColumn(OutcomeTable.MAX_SHORT_NAME);
-        }
-        return List.of(new DocumentTable(grid));
+        final List<DocumentTable> tables = new JarDocument(evaluation).mainTables();
+        tables.stream()
+                .map(DocumentTable::grid)
+                .filter(grid -> grid.width() > width)
+                .forEach(grid -> grid.limitFirstColumn(OutcomeTable.MAX_SHORT_NAME));
+        return tables;
     }
 
     /**
@@ -87,8 +87,7 @@ public final class ProvisionalText {
         final OutcomeTable table = new OutcomeTable(evaluation, List.of(scenario));
         final Metric metric = evaluation.leadMetric(scenario);
         final StringJoiner rows = new StringJoiner(", ");
-        for (final ScenarioMember member : table.bestFirst(
-                RunDocument.isScreening(scenario) ? RunDocument.bestOf(evaluation, scenario) : scenario)) {
+        for (final ScenarioMember member : table.bestFirst(RunDocument.bestOf(evaluation, scenario))) {
             final String ratio = table.leadComparison(member)
                     .filter(comparison -> comparison.reportedRatio() > 0)
                     .map(MetricComparison::changeInWords)

@@ -21,7 +21,6 @@ import io.fizeau.results.run.ResultsException;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
-import io.fizeau.results.run.SpecLabels;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
@@ -78,8 +77,7 @@ public record RowDetails(RunEvaluation evaluation, List<Row> rows) implements Co
     private static String name(final Run run, final Row row) {
         final Map<String, String> params = new HashMap<>(row.key().params());
         params.computeIfPresent(
-                SuiteDescriptor.TRANSPORT,
-                (name, spec) -> SpecLabels.of(run.manifest()).expanded(spec));
+                SuiteDescriptor.TRANSPORT, (name, spec) -> run.index().labels().expanded(spec));
         if (WorkloadLabel.isRequest(params)) {
             params.remove(WorkloadLabel.MESSAGE_BYTES);
         }

@@ -17,22 +17,30 @@ import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.ShellCommand;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Uncertainty;
 import io.fizeau.results.run.ForkEntry;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.SkippedTransport;
 import io.fizeau.results.run.TuningStage;
+import io.fizeau.results.suite.Metric;
+import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
 import io.fizeau.results.suite.SuiteTotal;
 import io.fizeau.results.validity.RowNote;
+import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,7 +63,7 @@ final class RunDocument {
     /** The fraction of time from which host stalls get a note. They are a few percent on most virtual machines. */
     private static final double NOTABLE_STALLED_FRACTION = 0.10;
 
-    private static final int MAX_SCREENING_ROWS = 4;
+    private static final int MAX_COMBINATIONS = 4;
 
     private final RunEvaluation evaluation;
     private final Run run;
@@ -75,10 +83,10 @@ final class RunDocument {
 
     Document abridged() {
         final RunHeader header = new RunHeader(run);
-        final List<LabeledText> headerLines = new ArrayList<>(EffectTables.answers(evaluation));
+        final List<LabeledText> headerLines = new ArrayList<>(TuningAnswers.of(evaluation));
         headerLines.addAll(variants());
         LabeledText.of("path", List.of(header.path())).forEach(headerLines::add);
-        final List<DocumentTable> tables = new ArrayList<>(EffectTables.tables(evaluation));
+        final List<DocumentTable> tables = new ArrayList<>(EffectTables.tables(evaluation, true));
         for (final List<Scenario> scenarios : scenariosByTable(evaluation)) {
             final OutcomeTable table = new OutcomeTable(evaluation, scenarios);
             LabeledText.of("", table.headlines()).forEach(headerLines::add);
@@ -115,25 +123,41 @@ final class RunDocument {
         return new Document(Document.NARROW_WIDTH, header.headline(), headerLines, tables, List.of(), notes);
     }
 
-    Document full() {
+    /**
+     * Returns the form with all columns, which is also the default of a JMH file.
+     *
+     * @param isFull whether it has all effects and secondary results.
+     */
+    Document detailed(final boolean isFull) {
         final RunHeader header = new RunHeader(run);
-        final List<LabeledText> headerLines = new ArrayList<>(EffectTables.answers(evaluation));
+        final List<LabeledText> headerLines = new ArrayList<>(TuningAnswers.of(evaluation));
         headerLines.addAll(variants());
         headerLines.addAll(JvmSummary.of(run));
-        JvmSummary.ownSettings(run).forEach(headerLines::add);
+        final List<LabeledText> footerLines = new ArrayList<>(totals());
+        // These can have a line for each row, which would push the effects off the first screen.
+        JvmSummary.ownSettings(run).forEach((isFull ? headerLines : footerLines)::add);
         headerLines.addAll(header.lines());
         LabeledText.of("caches", List.of(new CoreToCoreText(evaluation).latency()))
                 .forEach(headerLines::add);
-        final List<DocumentTable> tables = new ArrayList<>(EffectTables.tables(evaluation));
+        final List<DocumentTable> tables = new ArrayList<>(EffectTables.tables(evaluation, !isFull));
         for (final List<Scenario> scenarios : scenariosBySuite(evaluation)) {
-            tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios).grid(footnotes)));
-            tables.addAll(new OutcomeTable(evaluation, scenarios).furtherTables());
+            if (!run.listsScores()
+                    || scenarios.getFirst().members().getFirst().row().suite().isPresent()) {
+                tables.add(new DocumentTable(new SuiteTable(evaluation, scenarios).grid(footnotes)));
+                tables.addAll(new OutcomeTable(evaluation, scenarios).furtherTables());
+            }
+        }
+        if (run.listsScores()
+                || (run.manifest().isJarRun()
+                        && run.rows().stream()
+                                .flatMap(row -> Stream.concat(RowMetrics.ofBenchmark(row), RowMetrics.ofProfilers(row)))
+                                .anyMatch(metric -> !metric.equals(Metrics.JVM_ALLOCATION)))) {
+            tables.addAll(new ScoreTables(evaluation, isFull, this::validity).tables());
         }
         sizeClasses().ifPresent(tables::add);
         tables.addAll(DiagnosisText.costTables(evaluation));
         testedComparisons().ifPresent(tables::add);
         final ProfileTables profileTables = new ProfileTables(evaluation, true);
-        final List<LabeledText> footerLines = new ArrayList<>(totals());
         LabeledText.of("method", List.of(MethodSummary.describeMethod(run))).forEach(footerLines::add);
         LabeledText.of("guarantee", run.sendsRequests() ? List.of() : guarantees())
                 .forEach(footerLines::add);
@@ -145,6 +169,13 @@ final class RunDocument {
         footerLines.add(new LabeledText("run", run.location().toString()));
         tables.addAll(profileTables.tables());
         return new Document(Document.NARROW_WIDTH, header.title(), headerLines, tables, footnotes.lines(), footerLines);
+    }
+
+    private String validity(final Validity validity) {
+        return (SuiteTable.invalidity(validity)
+                        + footnotes.references(
+                                Stream.concat(validity.reasons().stream(), validity.warnings().stream())))
+                .strip();
     }
 
     /** Returns the last line of the default output. */
@@ -161,37 +192,54 @@ final class RunDocument {
                 .values();
     }
 
-    /** Returns the scenarios of each default table. A screening has its own table, with only its best rows. */
+    /** Returns the scenarios of each default table. A tuning has only its best rows, and its screening only until the confirmation begins. */
     static List<List<Scenario>> scenariosByTable(final RunEvaluation evaluation) {
-        final List<List<Scenario>> tables = new ArrayList<>();
-        for (final List<Scenario> suite : scenariosBySuite(evaluation)) {
-            tables.add(suite.stream().filter(scenario -> !isScreening(scenario)).toList());
-            tables.add(suite.stream()
-                    .filter(RunDocument::isScreening)
-                    .map(scenario -> bestOf(evaluation, scenario))
-                    .toList());
-        }
-        tables.removeIf(List::isEmpty);
-        return tables;
+        return scenariosBySuite(evaluation).stream()
+                .map(suite -> {
+                    final boolean isConfirmed = !suite.stream().allMatch(RunDocument::isScreening);
+                    return suite.stream()
+                            .filter(scenario -> !isConfirmed || !isScreening(scenario))
+                            .map(scenario -> bestOf(evaluation, scenario))
+                            .toList();
+                })
+                .toList();
     }
 
     static boolean isScreening(final Scenario scenario) {
         return TuningStage.SCREENING.includes(scenario.key().params());
     }
 
-    /** Returns a screening with only its best rows. */
-    static Scenario bestOf(final RunEvaluation evaluation, final Scenario screening) {
-        final List<ScenarioMember> rows = new OutcomeTable(evaluation, List.of(screening)).bestFirst(screening);
-        final Map<String, String> labels = new LinkedHashMap<>(screening.labels());
-        if (rows.size() > MAX_SCREENING_ROWS) {
-            labels.merge(TuningStage.PARAMETER, ": " + MAX_SCREENING_ROWS + " of " + rows.size(), String::concat);
+    /** Returns a scenario with only the best combinations of each tuned spec, and all its other rows. */
+    static Scenario bestOf(final RunEvaluation evaluation, final Scenario scenario) {
+        if (!evaluation.run().isTuning()) {
+            return scenario;
         }
-        return new Scenario(
-                screening.suite(),
-                screening.key(),
-                labels,
-                screening.comparedParameter(),
-                rows.subList(0, Math.min(MAX_SCREENING_ROWS, rows.size())));
+        final Metric metric = evaluation.leadMetric(scenario);
+        final double sign = metric.better() == MetricDirection.HIGHER ? -1 : 1;
+        final Map<String, Integer> counts = new HashMap<>();
+        final Set<RowKey> omitted = new HashSet<>();
+        for (final ScenarioMember member : scenario.members().stream()
+                .sorted(Comparator.comparing((ScenarioMember each) ->
+                                !evaluation.validity(each).isValid())
+                        .thenComparingDouble(
+                                each -> sign * evaluation.value(each, metric).value()))
+                .toList()) {
+            final String baseline = evaluation.run().tunedFrom(member.key());
+            if (!baseline.isEmpty() && counts.merge(baseline, 1, Integer::sum) > MAX_COMBINATIONS) {
+                omitted.add(member.key());
+            }
+        }
+        final List<ScenarioMember> rows = scenario.members().stream()
+                .filter(member -> !omitted.contains(member.key()))
+                .toList();
+        final Map<String, String> labels = new LinkedHashMap<>(scenario.labels());
+        if (!omitted.isEmpty()) {
+            labels.merge(
+                    TuningStage.PARAMETER,
+                    ": " + rows.size() + " of " + scenario.members().size(),
+                    String::concat);
+        }
+        return new Scenario(scenario.suite(), scenario.key(), labels, scenario.comparedParameter(), rows);
     }
 
     private List<LabeledText> variants() {

@@ -32,6 +32,7 @@ final class SizeClassTable {
         final List<List<String>> lines = new ArrayList<>();
         for (final SizeClass sizeClass : SizeClass.values()) {
             rows.stream()
+                    .filter(row -> row.row().suite().isPresent())
                     .filter(row -> RowMetrics.find(
                                     row.row(), sizeClass.messages().id())
                             .isPresent())

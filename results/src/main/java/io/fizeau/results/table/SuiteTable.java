@@ -22,6 +22,7 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
+import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -294,6 +295,13 @@ final class SuiteTable {
         return evaluation.comparison(member, evaluation.leadMetric(scenario(member)));
     }
 
+    /** Returns the first reason why a row is invalid; empty for a valid one. */
+    static String invalidity(final Validity validity) {
+        return validity.firstReason()
+                .map(reason -> "invalid: " + reason.label())
+                .orElse("");
+    }
+
     /**
      * Returns the verdict of the lead metric, followed by the other metrics that differ significantly and have a
      * different verdict.
@@ -301,8 +309,7 @@ final class SuiteTable {
     static String verdict(final RunEvaluation evaluation, final ScenarioMember member) {
         final Scenario scenario = evaluation.scenario(member.key());
         if (!evaluation.validity(member).isValid()) {
-            return "invalid: "
-                    + evaluation.validity(member).firstReason().orElseThrow().label();
+            return invalidity(evaluation.validity(member));
         }
         if (member.baseline().isEmpty()) {
             return scenario.baselines().contains(member) ? "baseline" : "";

@@ -19,7 +19,6 @@ import io.fizeau.results.run.Note;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.PlannedTimes;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.TckOutcome;
@@ -288,12 +287,7 @@ final class ValidityRules {
             return Stream.empty();
         }
 
-        final Set<RowKey> partners = run.manifest().scenarios().stream()
-                .filter(scenario -> scenario.rows().contains(row.key()))
-                .flatMap(scenario -> scenario.rows().stream())
-                .collect(Collectors.toSet());
-        final Set<Integer> missingRounds = run.rows().stream()
-                .filter(other -> partners.contains(other.key()))
+        final Set<Integer> missingRounds = run.index().partners(row.key()).stream()
                 .flatMap(other -> rounds(other).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         missingRounds.removeAll(rounds(row));

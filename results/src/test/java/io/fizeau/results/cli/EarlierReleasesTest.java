@@ -60,7 +60,8 @@ class EarlierReleasesTest {
     @Test
     void shouldShowTheTuningOfTheFifthFormat() {
         assertThat(execute(0, "show", STORED.resolve("manifest-5.zip").toString()))
-                .contains("keep aeron-udp (with termLength=16777216)", "sleep is 18x slower (18-19)")
+                .contains("keep aeron-udp (with termLength=16777216)")
+                .containsPattern("idle=sleep +spin +18x slower")
                 .containsPattern("aeron-udp +9.09 us +23.4 us +20.3 us +system calls +baseline");
     }
 
@@ -131,7 +132,8 @@ class EarlierReleasesTest {
         "9, 17519, 636, 0, 4",
         "10, 17519, 644, 0, 4",
         "12, 17519, 652, 0, 4",
-        "14, 17519, 652, 0, 4"
+        "14, 17519, 652, 0, 4",
+        "15, 17519, 652, 0, 4"
     })
     void shouldQueryAndUpgradeAStore(int version, String firstP50, int forkValues, int forkPercentiles, String rows)
             throws IOException {

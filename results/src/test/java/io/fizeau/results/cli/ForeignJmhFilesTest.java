@@ -56,11 +56,11 @@ class ForeignJmhFilesTest {
         assertThat(execute("show", file("old.json", entry("p.B.one", "\"mode\": \"sample\",", means))))
                 .isZero();
         assertThat(out.toString())
-                .containsPattern("mean time range +p99 +JMH's median")
+                .containsPattern("mean time +range of forks +p99 +JMH's median")
                 .containsPattern("B\\.one +110 us .* 241 ns");
         final String without = "\"rawData\": [[61149.0, 242646.0], [69871.0, 88733.0]]";
         execute("show", file("older.json", entry("p.B.one", "\"mode\": \"sample\",", without)));
-        assertThat(out.toString()).containsPattern("B\\.one +110 us [\\d.-]+ +2\n");
+        assertThat(out.toString()).containsPattern("B\\.one +110 us +[\\d.-]+ +2\n");
     }
 
     @Test
@@ -107,7 +107,9 @@ class ForeignJmhFilesTest {
         execute(
                 "show",
                 file("jvms.json", entry("p.B.one", parts[0] + ',', FORKS), entry("p.B.one", parts[1] + ',', FORKS)));
-        assertThat(out.toString()).contains("B.one " + parts[2] + ' ').contains("B.one " + parts[3] + ' ');
+        assertThat(out.toString()).containsPattern("benchmark +" + parts[2].split("=", 2)[0] + ' ');
+        assertThat(out.toString().replaceAll(" +", " "))
+                .contains("\nB.one " + parts[2].split("=", 2)[1] + ' ', "\nB.one " + parts[3].split("=", 2)[1] + ' ');
     }
 
     @Test
@@ -149,7 +151,7 @@ class ForeignJmhFilesTest {
                 final String shown = format.equals("markdown")
                         ? out.toString().replaceAll("\\\\(\\p{Punct})", "$1")
                         : out.toString();
-                assertThat(shown).contains("q=select 1\\nfrom t").contains("q=\\x1b[31mred\\x00");
+                assertThat(shown).contains("select 1\\nfrom t ").contains("\\x1b[31mred\\x00 ");
             }
         }
     }

@@ -46,9 +46,11 @@ class JmhRowsTest {
         CliOutcome outcome = RunCommands.execute(command, file, "--baseline", baseline);
 
         assertThat(outcome.status()).isZero();
-        assertThat(outcome.out().lines().filter(line -> line.startsWith(row + ' ')))
+        assertThat(outcome.out()
+                        .lines()
+                        .filter(line -> line.startsWith("Bench.") && line.matches(".*\\b" + row + " .* [nu]s .*")))
                 .hasSize(4)
-                .allSatisfy(line -> assertThat(line).contains(' ' + ratio + ' '));
+                .allSatisfy(line -> assertThat(line).endsWith(' ' + ratio));
     }
 
     @Test
@@ -79,8 +81,8 @@ class JmhRowsTest {
 
         String text = RunCommands.execute("show", file, "--baseline", "read").out();
 
-        assertThat(text).contains("a.Bench ", "b.Bench ", " 2.00 ", " 3.00 ");
-        assertThat(text.lines().filter(line -> line.contains(" not interleaved ")))
-                .hasSize(2);
+        assertThat(text.lines().filter(line -> line.matches("\\S+ .* ns +1 +[\\d.]+")))
+                .map(line -> line.replaceAll(" .* ", " "))
+                .containsExactly("a.Bench.write 2.00", "b.Bench.write 3.00");
     }
 }

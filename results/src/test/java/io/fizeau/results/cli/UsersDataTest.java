@@ -97,7 +97,7 @@ class UsersDataTest {
         Path file = jmhFile("a", "List<a_b>*|", 1);
         Files.writeString(file, Files.readString(file) + Files.readString(jmhFile("b", "Set", 2)));
 
-        assertThat(execute(0, "show", "--format=markdown", file.toString())).contains("type=List\\<a\\_b>\\*\\|");
+        assertThat(execute(0, "show", "--format=markdown", file.toString())).contains("| B.c | List\\<a\\_b>\\*\\|");
     }
 
     @ParameterizedTest

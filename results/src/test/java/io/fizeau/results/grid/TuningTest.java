@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.StringJoiner;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,6 +42,11 @@ class TuningTest {
 
     /** Screens all specs, and confirms the finalists. The true value of each fork has 5% of noise. */
     private RunEvaluation tune(long seed, ToDoubleFunction<String> truthNs) {
+        return tune(seed, truthNs, truthNs);
+    }
+
+    /** A fork fails if its value is NaN. */
+    private RunEvaluation tune(long seed, ToDoubleFunction<String> screenedNs, ToDoubleFunction<String> truthNs) {
         Random random = new Random(seed);
         RunFolderBuilder run = new RunFolderBuilder(directory.resolve("run" + seed))
                 .rounds(4, 4)
@@ -53,7 +57,7 @@ class TuningTest {
                 .add("confirmation")
                 .add("screening");
         SPECS.forEach(spec -> run.transport(spec, "spin"));
-        SPECS.forEach(spec -> addFork(run, 0, TuningStage.SCREENING, spec, truthNs.applyAsDouble(spec), random));
+        SPECS.forEach(spec -> addFork(run, 0, TuningStage.SCREENING, spec, screenedNs.applyAsDouble(spec), random));
         List<String> specs = new ArrayList<>(List.of("aeron-udp"));
         ParameterGrid.allOf(RunEvaluation.of(RunReader.read(run.write())))
                 .get(0)
@@ -69,14 +73,14 @@ class TuningTest {
 
     private static void addFork(
             RunFolderBuilder run, int round, TuningStage stage, String spec, double truthNs, Random random) {
+        Map<String, String> params = stage.applyTo(Map.of("transport", spec, "messageBytes", "1024"));
+        if (Double.isNaN(truthNs)) {
+            run.failed(round, RunFolderBuilder.CLOSED, params, "out of memory");
+            return;
+        }
         String primary = "{\"score\": 1, \"scoreUnit\": \"ns/op\", \"rawDataHistogram\": [[[["
                 + Math.round(truthNs * Math.exp(0.05 * random.nextGaussian())) + ", 2000]]]]}";
-        run.fork(
-                round,
-                RunFolderBuilder.CLOSED,
-                stage.applyTo(Map.of("transport", spec, "messageBytes", "1024")),
-                "sample",
-                primary);
+        run.fork(round, RunFolderBuilder.CLOSED, params, "sample", primary);
     }
 
     @Test
@@ -92,12 +96,52 @@ class TuningTest {
                 .containsPattern(
                         "best +'aeron-udp\\?mtu=8192&idle=spin&termLength=\\w+' is 1\\.[67]x faster \\(.*\\) than aeron-udp\n")
                 .containsPattern("ties +aeron-udp\\(8192,spin,\\w+\\), aeron-udp\\(8192,spin,\\w+\\)\n")
-                .containsPattern("idle +spin +sleep is 8\\dx slower.*\n +mtu +8192 .*\n +termLength +unknown ")
-                .containsSubsequence("effect on p50", "confirmation", "screening: 4 of 27")
-                .doesNotContain("#1", "invalid");
+                .containsPattern(
+                        "idle=yield +spin +(1.9|2.0|2.1)x slower.*\n +idle=sleep +spin +8\\dx slower.*\n +mtu=\\d+ +8192 ")
+                .containsSubsequence("vs best", "effect on p50", "termLength=", "confirmation: 5 of 8")
+                .doesNotContain("#1", "invalid", "screening", "assumed");
         assertThat(text.replace(directory.toString(), "runs").lines())
                 .hasSizeLessThanOrEqualTo(28)
                 .allMatch(line -> line.length() <= 100);
+    }
+
+    @Test
+    void shouldQuoteWhatChangingOneOptionCostsFromTheBestCombination() {
+        // The larger MTU helps only a spinning receiver, and harms the others.
+        RunEvaluation evaluation = tune(
+                4,
+                spec -> (spec.contains("spin") ? 10_000 : 20_000)
+                        * (!spec.contains("8192") ? 1 : spec.contains("spin") ? 0.33 : 4));
+
+        assertThat(JmhGrid.squeezed(new RunTable(evaluation), true))
+                .contains("best 'aeron-udp?mtu=8192&idle=spin")
+                .containsPattern("idle=sleep spin 2\\dx slower")
+                .containsPattern("mtu=1408 8192 (2.[89]|3.[0-2])x slower");
+    }
+
+    @Test
+    void shouldNotQuoteTheLuckOfTheScreeningsWinner() {
+        RunEvaluation evaluation = tune(5, spec -> spec.equals(SPECS.get(13)) ? 5_000 : 10_000, _ -> 10_000);
+
+        assertThat(ParameterGrid.allOf(evaluation).getFirst().effects().all())
+                .hasSize(6)
+                .noneMatch(Effect::matters);
+        assertThat(JmhGrid.squeezed(new RunTable(evaluation), true))
+                .contains("best keep aeron-udp")
+                .doesNotContain("vs best");
+    }
+
+    @Test
+    void shouldCountAFailedRowAgainstItsValue() {
+        RunEvaluation evaluation = tune(
+                6,
+                spec -> spec.contains("8192") && spec.contains("spin")
+                        ? Double.NaN
+                        : spec.contains("spin") ? 5_000 : 20_000);
+
+        assertThat(JmhGrid.squeezed(new RunTable(evaluation), true))
+                .containsPattern("best 'aeron-udp\\?mtu=(1408|4096)&idle=spin")
+                .containsPattern("mtu=8192 (1408|4096) invalid \\(");
     }
 
     @ParameterizedTest
@@ -146,7 +190,7 @@ class TuningTest {
 
         assertThat(Files.readAllLines(out.resolve("effects.csv")))
                 .hasSize(7)
-                .anyMatch(line -> line.matches(".*,p50,mtu,1408,8192,,[12]\\..*,WORSE,.*"));
+                .anyMatch(line -> line.matches(".*,p50,mtu,1408,8192,idle=\\w+;termLength=\\w+,[12]\\..*,WORSE,.*"));
         assertThat(Files.readAllLines(out.resolve("rows.csv")))
                 .filteredOn(line -> line.endsWith(",best"))
                 .singleElement()
@@ -165,31 +209,9 @@ class TuningTest {
                 .mapToObj(seed -> tune(seed, spec -> 10_000))
                 .filter(run -> TuningChoice.allOf(run).get(0).winner().isPresent()
                         || ParameterGrid.allOf(run).get(0).effects().all().stream()
-                                .anyMatch(effect ->
-                                        effect.matters() || effect.interaction().isPresent()))
+                                .anyMatch(Effect::matters))
                 .count();
 
         assertThat(wrongCount).isLessThanOrEqualTo(count / 20);
-    }
-
-    @Test
-    void shouldShowTheEffectsOfTheParametersOfAJmhFile() throws IOException {
-        Random random = new Random(1);
-        StringJoiner results = new StringJoiner(",", "[", "]");
-        for (String map : List.of("hash", "tree")) {
-            for (int size : List.of(10, 1000)) {
-                double score = (map.equals("tree") ? 3 : 1) * size;
-                results.add("{\"benchmark\": \"a.Maps.get\", \"mode\": \"avgt\", \"params\": {\"map\": \"" + map
-                        + "\", \"size\": \"" + size + "\"}, \"primaryMetric\": {\"score\": " + score
-                        + ", \"scoreUnit\": \"ns/op\", \"rawData\": "
-                        + random.doubles(3, 0.99 * score, 1.01 * score)
-                                .mapToObj(List::of)
-                                .toList() + "}}");
-            }
-        }
-        Path file = Files.writeString(directory.resolve("jmh.json"), results.toString());
-
-        assertThat(OutputFormat.TEXT.render(RunTable.of(RunReader.read(file)), true))
-                .containsPattern("size +10 +1000 is (99|10[01])x slower.*\n +map +hash +tree is 3\\.0x slower");
     }
 }

@@ -142,7 +142,9 @@ class ScoreChartsTest {
     }
 
     private List<Chart> charts(final ObjectNode... entries) throws IOException {
-        return RunCharts.of(RunEvaluation.of(read(folder, entries)));
+        return RunCharts.of(RunEvaluation.of(read(folder, entries))).stream()
+                .filter(chart -> !chart.name().equals("effects"))
+                .toList();
     }
 
     private static List<ChartPoint> points(final Chart chart) {

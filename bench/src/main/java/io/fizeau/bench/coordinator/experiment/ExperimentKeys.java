@@ -357,7 +357,7 @@ public final class ExperimentKeys {
             OptionGroup.VERDICT,
             ValueType.TEXT,
             "NAME",
-            "the variant, transport, policy or codec with which the others are compared; default: the first");
+            "the variant, transport, policy or codec with which the others are compared, or a method or parameter value of a single jar; default: the first");
     public static final ExperimentKey<List<String>> RATES = register(
             "rates",
             FOR_SUITES,

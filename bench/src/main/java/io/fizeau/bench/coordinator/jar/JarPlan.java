@@ -22,6 +22,7 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.PlannedScenario;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.results.compare.JmhBaseline;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.JarRows;
@@ -275,17 +276,35 @@ public final class JarPlan implements RowPlan {
                         "-p " + name + " has no effect: no selected benchmark has that parameter");
             }
         }
-        BASELINE.rejectIf(
-                !baseline.isEmpty()
-                        && forks.keySet().stream()
-                                .noneMatch(row -> row.variant().equals(baseline)),
-                baseline + " is not the name of a variant");
+        if (!baseline.isEmpty()) {
+            validateBaseline();
+        }
         SLURM.rejectIf(
                 experiment.get(SLURM) > benchmarkCount,
                 experiment.get(SLURM) + " exceeds the number of benchmarks, which is " + benchmarkCount);
         if (experiment.get(FLAMEGRAPH)) {
             ExperimentValidation.checkFlameGraph(arguments.options());
         }
+    }
+
+    private void validateBaseline() {
+        if (hasComparison) {
+            BASELINE.rejectIf(
+                    forks.keySet().stream().noneMatch(row -> row.variant().equals(baseline)),
+                    baseline + " is not the name of a variant");
+            return;
+        }
+        final Map<String, JmhBaseline> known = JmhBaseline.byName(
+                forks.values().stream().map(fork -> fork.benchmark().key()).toList());
+        BASELINE.rejectIf(
+                !known.containsKey(baseline),
+                baseline + " is no method, and not the value of exactly one parameter that varies; "
+                        + (known.isEmpty()
+                                ? "the run compares nothing"
+                                : known.values().stream()
+                                        .map(JmhBaseline::name)
+                                        .distinct()
+                                        .collect(Collectors.joining(", ", "known: ", ""))));
     }
 
     private static List<List<PlannedRow>> part(

@@ -95,7 +95,7 @@ final class JmhResultTable {
             lines.add("");
             lines.addAll(new JmhResultTable(run, rows, commandLine).lines());
         }
-        for (final DocumentTable effects : EffectTables.tables(RunEvaluation.of(run))) {
+        for (final DocumentTable effects : EffectTables.tables(RunEvaluation.of(run), true)) {
             lines.add("");
             lines.addAll(effects.grid().toText());
             effects.footer().forEach(line -> lines.addAll(wrap(line.label().strip() + ": " + line.text())));

@@ -16,7 +16,6 @@ import io.fizeau.results.run.LinkParameter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +38,6 @@ final class OptionGrid {
     private final Set<String> knownOptions = new TreeSet<>();
     private final Set<String> allSpecs = new LinkedHashSet<>();
     private final Map<String, String> originByCombination = new HashMap<>();
-    private final Set<List<Integer>> shapes = new HashSet<>();
 
     /** Creates the grid of a run with these benchmarks. */
     OptionGrid(final List<SelectedBenchmark> benchmarks) {
@@ -119,7 +117,6 @@ final class OptionGrid {
                     "the values of -p give " + NumberFormats.plain(count) + " combinations of " + origin.text()
                             + ", but the limit is " + MAX_COMBINATIONS + ": try fewer values of each option");
         }
-        shapes.add(axes.stream().map(axis -> axis.values().size()).toList());
         List<TransportSpec> specs = List.of(origin);
         for (final Axis axis : axes) {
             specs = specs.stream()
@@ -202,11 +199,6 @@ final class OptionGrid {
     /** Returns the names of the options of all transports and layers. */
     Set<String> knownOptions() {
         return Collections.unmodifiableSet(knownOptions);
-    }
-
-    /** Returns the number of values of each crossed option, for each grid. */
-    Set<List<Integer>> shapes() {
-        return Collections.unmodifiableSet(shapes);
     }
 
     /** Returns a note for each option that only some of the transports have. */

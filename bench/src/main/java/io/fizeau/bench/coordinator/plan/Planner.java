@@ -57,7 +57,10 @@ public final class Planner {
     }
 
     private static RunChecks checks(final Experiment experiment, final RowPlan rows) {
-        for (final ExperimentKey<?> key : List.of(PRECISION, FAIL_ON_REGRESSION, BASELINE, METRIC, THRESHOLD)) {
+        // The rows of a single jar are compared with each other, as effects.
+        for (final ExperimentKey<?> key : experiment.jar().isPresent()
+                ? List.of(PRECISION, FAIL_ON_REGRESSION)
+                : List.of(PRECISION, FAIL_ON_REGRESSION, BASELINE, METRIC, THRESHOLD)) {
             key.rejectIf(
                     !experiment.isDefault(key) && !rows.hasComparison(),
                     "needs something to compare: select two transports or URLs, or use --against or variants");

@@ -15,7 +15,6 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SpecOptions;
 import io.fizeau.results.run.TuningStage;
-import io.fizeau.results.stats.FactorialModel;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -36,9 +34,6 @@ import java.util.stream.Stream;
  * @param baselines the spec with the defaults of the tuned options, for the spec of each other combination.
  */
 public record Tuning(Schedule all, Map<String, String> baselines) {
-    /** With fewer degrees of freedom, the intervals of the effects would be too wide. */
-    private static final int MIN_DEGREES_OF_FREEDOM = 8;
-
     private static final List<ExperimentKey<?>> CONFLICTING_KEYS = List.of(
             ExperimentKeys.PRECISION,
             ExperimentKeys.TIME_LIMIT,
@@ -82,8 +77,7 @@ public record Tuning(Schedule all, Map<String, String> baselines) {
                             ? inStage(row, TuningStage.CONFIRMATION, remainingRounds)
                             : row);
             if (benchmarks.contains(row.benchmark()) && grid.isCombination(row)) {
-                final int rounds =
-                        experiment.has(ExperimentKeys.ROUNDS) ? row.rounds() : screeningRounds(grid, row.rounds());
+                final int rounds = experiment.has(ExperimentKeys.ROUNDS) ? row.rounds() : 1;
                 screening.add(inStage(row, TuningStage.SCREENING, rounds));
             }
         }
@@ -93,14 +87,6 @@ public record Tuning(Schedule all, Map<String, String> baselines) {
 
     private static boolean comparesTransports(final SuiteDescriptor suite) {
         return suite.comparedParameter().equals(Params.TRANSPORT) && suite.defaultBaseline() == DefaultBaseline.FIRST;
-    }
-
-    private static int screeningRounds(final OptionGrid grid, final int maxRounds) {
-        return IntStream.range(1, maxRounds)
-                .filter(rounds -> grid.shapes().stream()
-                        .allMatch(shape -> FactorialModel.degreesOfFreedom(shape, rounds) >= MIN_DEGREES_OF_FREEDOM))
-                .findFirst()
-                .orElse(maxRounds);
     }
 
     private static PlannedRow inStage(final PlannedRow row, final TuningStage stage, final int rounds) {
@@ -136,7 +122,7 @@ public record Tuning(Schedule all, Map<String, String> baselines) {
         return all.only(isCertainOr(Set.of()));
     }
 
-    /** Returns the schedule of the best combinations of a finished screening, and of all rows that were not screened. */
+    /** Returns the schedule of the finalists of a finished screening, and of all rows that were not screened. */
     public Schedule confirmation(final Run screened) {
         return confirmation(ParameterGrid.allOf(RunEvaluation.interim(screened)).stream()
                 .flatMap(grid -> grid.finalists().stream()));
@@ -151,8 +137,18 @@ public record Tuning(Schedule all, Map<String, String> baselines) {
                                 SpecOptions.parse(TransportRows.transport(row)).shape()))
                         .values()
                         .stream())
-                .flatMap(rows -> rows.stream().limit(ParameterGrid.FINALISTS))
+                .flatMap(rows -> rows.stream().limit(typicalFinalistCount(rows)))
                 .map(row -> new RowKey(row.benchmark(), row.params())));
+    }
+
+    private static int typicalFinalistCount(final List<PlannedRow> combinations) {
+        return ParameterGrid.typicalFinalistCount(combinations.stream()
+                .flatMap(row -> SpecOptions.parse(TransportRows.transport(row)).values().entrySet().stream())
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toSet())))
+                .values()
+                .stream()
+                .mapToInt(Set::size));
     }
 
     private Schedule confirmation(final Stream<RowKey> best) {

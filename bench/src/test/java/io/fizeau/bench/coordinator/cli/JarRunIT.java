@@ -14,9 +14,11 @@ import io.fizeau.bench.coordinator.experiment.OptionGroup;
 import io.fizeau.bench.coordinator.experiment.ValueArity;
 import io.fizeau.bench.coordinator.hosts.NamespaceHosts;
 import io.fizeau.results.compare.RunEvaluation;
+import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.Notes;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.RunReader;
+import io.fizeau.results.table.RunTable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,6 +112,7 @@ class JarRunIT {
                 "run JARS/new.jar --against self -- -f 2 | use --rounds",
                 "run JARS/new.jar --against self -- -rf json | jmh.json",
                 "run JARS/new.jar --against self --metric hits | hits=higher",
+                "run JARS/new.jar --baseline fast -- slow once | known: once, slow",
                 "run JARS/new.jar --against JARS/old.jar -- batch | its batch size changed",
                 "run JARS/ancient:JARS/new.jar --against self | has JMH 1.19: build it with JMH 1.21 or later",
                 "run JARS/new.jar --against self --flamegraph -- -prof gc | one profiler in each run",
@@ -189,6 +192,25 @@ class JarRunIT {
         assertThat(rates).containsOnlyKeys("throughput", ":read", ":write", ":hits");
         assertThat(rates.get(":read") + rates.get(":write")).isCloseTo(rates.get("throughput"), withinPercentage(0.01));
         assertThat(rates.get(":hits")).isGreaterThan(2.99 * rates.get(":read"));
+    }
+
+    @Tag("ci")
+    @Test
+    void shouldListTheCountersOfOneJarAndCompareTheSelectedOne() throws Exception {
+        JmhJar.write(jars.resolve("inbox.jar"), """
+                @State(Scope.Thread) public static class Queue { @Param({"1", "1000"}) public int acceptEvery; long calls; }
+                @State(Scope.Thread) @AuxCounters(AuxCounters.Type.EVENTS) public static class Outcomes { public long delivered; }
+                @Benchmark @BenchmarkMode(Mode.SingleShotTime) @Measurement(batchSize = 5000)
+                public void offer(Queue queue, Outcomes outcomes) { if (++queue.calls % queue.acceptEvery == 0) outcomes.delivered++; }
+                """);
+
+        String output = run("run JARS/inbox.jar --rounds 1 --metric delivered=higher --baseline 1000 -- -wi 0 -i 1", 0);
+
+        assertThat(output.replaceAll("\\s+", " "))
+                .containsPattern("effect on delivered .* acceptEvery=1 1000 1000x higher")
+                .containsPattern("offer 1000 [\\d.]+ .?s 1 :delivered 5 ");
+        assertThat(OutputFormat.CSV.render(RunTable.of(RunReader.read(runFolder())), false))
+                .contains(",:delivered,false,#,higher,");
     }
 
     @Test

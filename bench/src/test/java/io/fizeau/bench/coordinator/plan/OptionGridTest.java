@@ -28,7 +28,7 @@ class OptionGridTest {
     }
 
     @Test
-    void shouldScreenEveryCombinationAndConfirmThreeWithTheDefault() {
+    void shouldScreenEveryCombinationAndConfirmTheBestWithTheDefault() {
         Tuning tuning = plan(
                         "roundtrip",
                         "aeron-udp",
@@ -41,25 +41,8 @@ class OptionGridTest {
                 .doesNotHaveDuplicates()
                 .contains("aeron-udp?mtu=4096&idle=sleep&termLength=1m");
         assertThat(tuning.screening().rounds()).isOne();
-        assertThat(specs(tuning.typicalConfirmation())).hasSize(4).startsWith("aeron-udp?mtu=1408");
+        assertThat(specs(tuning.typicalConfirmation())).hasSize(9).startsWith("aeron-udp?mtu=1408");
         assertThat(tuning.typicalConfirmation().rounds()).isEqualTo(4);
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "-p mtu=1408,4096 | 6",
-                "-p mtu=1408,4096,8192 -p idle=spin,yield,sleep | 2",
-                "-p mtu=1408,4096 -p idle=spin,yield | 4"
-            })
-    void shouldGiveASmallGridMoreRounds(String jmh, int rounds) {
-        assertThat(plan("roundtrip", "aeron-udp", jmh)
-                        .tuning()
-                        .orElseThrow()
-                        .screening()
-                        .rounds())
-                .isEqualTo(rounds);
     }
 
     @ParameterizedTest
