@@ -213,6 +213,13 @@ def _draw_lines(ax: Axes, chart: dict) -> dict:
             handle = _draw_intervals(ax, line, marks)
         elif line["kind"] == "reference":
             handle = _draw_reference(ax, chart, line, marks)
+        elif line["kind"] == "area":
+            x, y = _columns(marks)[:2]
+            handle = ax.fill_between(x, y, color=line["colour"], alpha=0.3, linewidth=0)
+        elif line["kind"] == "marker":
+            # Above the axes, because a vertical line without a label would look like a drop of the row's line.
+            place = {"transform": ax.get_xaxis_transform(), "clip_on": False}
+            handle = ax.plot(marks[0].x, 1, "v", color=line["colour"], **place)[0]
         elif line["kind"] == "bars":
             handle = _draw_bars(ax, chart, line, marks, stacked)
         elif is_percentile:
@@ -331,6 +338,8 @@ def _special_handles(charts: Sequence[dict]) -> dict:
         is_curve = charts[0]["x"]["scale"] == "percentile"
         style = {"linestyle": (0, (1, 1.5))} if is_curve else {"linestyle": "", "marker": "o", "mfc": "white"}
         handles["uncertain"] = Line2D([], [], color="black", **style)
+    if any(line["kind"] == "marker" for chart in charts for line in chart["lines"]):
+        handles["length of the outage"] = Line2D([], [], color="black", linestyle="", marker="v")
     crosses = [name for kind, name in ((INVALID, "invalid"), (UNSUSTAINED, "not sustained")) if kind in kinds]
     if crosses:
         handles[" or ".join(crosses)] = Line2D([], [], **_cross())
