@@ -12,15 +12,18 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A baseline among the rows of one JMH file or jar: a method, with which the other methods of its class are compared, or the value of a
+ * A baseline among the rows of one JMH file or jar: a method or class, with which the others of its class or package are compared, or the value of a
  * parameter, with which its other values are compared. Immutable.
  *
- * @param parameter the parameter's name, or a pseudo-parameter for the method.
+ * @param parameter the parameter's name, or a pseudo-parameter.
  * @param benchmarks the {@linkplain #sharedName names} of the benchmarks or classes that have this value and another one.
  */
 public record JmhBaseline(String parameter, String value, Set<String> benchmarks) {
     /** The pseudo-parameter for the method. */
     public static final String METHOD = "jmh.method";
+
+    /** The pseudo-parameter for the class. */
+    public static final String CLASS = "jmh.class";
 
     /** Returns the possible baselines of a JMH file, or of a jar that is compared with no other; none for any other run. */
     static Map<String, JmhBaseline> byName(final Run run) {
@@ -32,7 +35,7 @@ public record JmhBaseline(String parameter, String value, Set<String> benchmarks
 
     /** Returns the possible baselines among some rows by their {@link #name}, and by their value if no other has it. */
     public static Map<String, JmhBaseline> byName(final Collection<RowKey> keys) {
-        final Set<String> parameters = new TreeSet<>(Set.of(METHOD));
+        final Set<String> parameters = new TreeSet<>(Set.of(METHOD, CLASS));
         keys.forEach(key -> parameters.addAll(key.params().keySet()));
 
         final Map<String, JmhBaseline> byName = new LinkedHashMap<>();
@@ -64,19 +67,28 @@ public record JmhBaseline(String parameter, String value, Set<String> benchmarks
         return byName;
     }
 
-    /** Returns a row's value of a parameter, or its method. */
-    static String value(final RowKey key, final String parameter) {
-        return parameter.equals(METHOD) ? RowKey.methodName(key.benchmark()) : key.param(parameter);
+    /** Returns a row's value of a parameter, its method, or its class without the package. */
+    public static String value(final RowKey key, final String parameter) {
+        return switch (parameter) {
+            case METHOD -> RowKey.methodName(key.benchmark());
+            case CLASS -> RowKey.className(key.simpleName());
+            default -> key.param(parameter);
+        };
     }
 
-    /** Returns the qualified name that rows share if they differ in a parameter: their benchmark, or else their class. */
+    /** Returns the qualified name that rows share if they differ in a parameter: their benchmark, less what differs. */
     static String sharedName(final RowKey key, final String parameter) {
-        return parameter.equals(METHOD) ? RowKey.className(key.benchmark()) : key.benchmark();
+        final String className = RowKey.className(key.benchmark());
+        return switch (parameter) {
+            case METHOD -> className;
+            case CLASS -> RowKey.className(className) + ".*." + value(key, METHOD);
+            default -> key.benchmark();
+        };
     }
 
-    /** Returns the method's name, or {@code parameter=value}. */
+    /** Returns the name of the method or class, or {@code parameter=value}. */
     public String name() {
-        return parameter.equals(METHOD) ? value : parameterName() + '=' + value;
+        return parameter.equals(METHOD) || parameter.equals(CLASS) ? value : parameterName() + '=' + value;
     }
 
     /** Returns the parameter's name as the benchmark declares it. */
@@ -92,7 +104,8 @@ public record JmhBaseline(String parameter, String value, Set<String> benchmarks
     /** Returns the title of a row's table. It has the package only if two tables would otherwise have one title. */
     String title(final RowKey key) {
         final String name = sharedName(key, parameter);
-        final String simpleName = parameter.equals(METHOD) ? RowKey.className(key.simpleName()) : key.simpleName();
+        final String simpleName =
+                parameter.equals(METHOD) ? value(key, CLASS) : new RowKey(name, Map.of()).simpleName();
         return benchmarks.stream().anyMatch(other -> !other.equals(name) && other.endsWith('.' + simpleName))
                 ? name
                 : simpleName;

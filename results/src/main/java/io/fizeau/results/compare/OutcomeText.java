@@ -89,7 +89,7 @@ public final class OutcomeText {
                         + amount.substring(amount.length() - 1);
             }
         }
-        return amount + ' ' + word(metric, ratio) + " (" + range + ')';
+        return amount + ' ' + word(metric, ratio) + (range.startsWith(">") ? "" : " (" + range + ')');
     }
 
     /** Returns the outcome of a ratio whose interval lies within the metric's threshold. */

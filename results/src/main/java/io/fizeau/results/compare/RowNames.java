@@ -118,6 +118,18 @@ public final class RowNames {
         return names;
     }
 
+    /** Returns the names of the parameters that have several values. Unlike in {@link #differingParams}, an absent one has none. */
+    public static Set<String> varyingParams(final List<Map<String, String>> params) {
+        final Map<String, String> firstValues = new HashMap<>();
+        final Set<String> names = new TreeSet<>();
+        params.forEach(ofRow -> ofRow.forEach((name, value) -> {
+            if (!value.equals(firstValues.computeIfAbsent(name, _ -> value))) {
+                names.add(name);
+            }
+        }));
+        return names;
+    }
+
     /** Compares texts by the numbers in them, so that {@code 0.1%} sorts before {@code 1%} and {@code 20%}. */
     static int compareNaturally(final String a, final String b) {
         final String[] left = TOKEN_BOUNDARY.split(a, -1);

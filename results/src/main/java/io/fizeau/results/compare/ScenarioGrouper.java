@@ -98,7 +98,7 @@ final class ScenarioGrouper {
             JmhBaseline.byName(run).values().forEach(known -> knownBaselines.add(known.name()));
             throw new ResultsException("--baseline " + baseline
                     + (run.listsScores()
-                            ? " is no method, and not the value of exactly one parameter that varies; "
+                            ? " is no method or class, and not the value of exactly one parameter that varies; "
                             : " is not in this run; ")
                     + (knownBaselines.isEmpty()
                             ? "it compares nothing"

@@ -8,8 +8,10 @@ import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkData;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.RowKey;
+import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
+import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.apache.commons.statistics.descriptive.Variance;
  * One row of a grid. Immutable.
  *
  * @param levels its value of each factor.
- * @param log the logarithm of the value that the tables print.
+ * @param log the logarithm of the value that the tables print, or of its mean per iteration if that is a sum.
  * @param problem why the row has no usable value, such as {@code invalid (saturated)}; empty if it has one.
  * @param iterationVariance the variance of that logarithm that the iterations of the first fork imply; 0 if there is only one.
  */
@@ -36,15 +38,18 @@ record Cell(RowKey key, List<String> levels, double log, String problem, List<Fo
             final Metric metric,
             final List<String> levels) {
         final RowMetric reader = RowMetrics.read(member.row(), metric);
+        final boolean isSum = isSum(metric);
         final List<Fork> forks = new ArrayList<>();
         for (final ForkResult fork : member.row().successfulForks()) {
-            final double log = Math.log(Math.max(metric.floor(), reader.valueIn(fork)));
+            final double log =
+                    Math.log(Math.max(metric.floor(), reader.valueIn(fork)) / (isSum ? fork.iterationCount() : 1));
             if (Double.isFinite(log)) {
                 forks.add(new Fork(fork.entry().round(), log));
             }
         }
         final MetricValue value = evaluation.value(member, metric);
-        final double log = Math.log(Math.max(metric.floor(), value.value()));
+        final double log =
+                isSum ? forks.stream().mapToDouble(Fork::log).average().orElse(Double.NaN) : Math.log(value.value());
         return new Cell(
                 member.key(),
                 levels,
@@ -58,6 +63,12 @@ record Cell(RowKey key, List<String> levels, double log, String problem, List<Fo
                         .orElse(0.0));
     }
 
+    /** Returns whether JMH adds a metric up over the iterations, as it does events. Rows are then compared per iteration. */
+    static boolean isSum(final Metric metric) {
+        return metric.aggregation() == Aggregation.SUM
+                || (metric.kind() == MetricKind.COUNTER && metric.unit().equals("#"));
+    }
+
     private static String problem(final Validity validity, final MetricValue value, final boolean hasLogarithm) {
         if (!validity.isValid()) {
             return "invalid (" + validity.firstReason().orElseThrow().label() + ')';
@@ -65,8 +76,9 @@ record Cell(RowKey key, List<String> levels, double log, String problem, List<Fo
         if (value.isLowerBound()) {
             return "only a lower bound";
         }
-        if (value.value() == 0 && !hasLogarithm) {
-            return "zero";
+        if (value.isPresent()
+                && (value.value() == 0 || value.measuredValue() < value.metric().floor())) {
+            return "no ratio (" + value.text() + ')';
         }
         return hasLogarithm ? "" : NO_RESULT;
     }

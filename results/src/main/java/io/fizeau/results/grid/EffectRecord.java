@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
  */
 public record EffectRecord(
         Effect effect, String condition, RatioEstimate ratio, double confidence, Verdict verdict, String outcome) {
-    /** Returns a record for each uniform effect of a grid, for each pair of the others, and for each gap. */
+    /** The condition of the geometric mean of ratios that differ. It decides an effect that noise hides in each single pair. */
+    private static final String MEAN = "mean";
+
+    /** Returns a record for each uniform effect of a grid, for each pair and the mean of the others, and for each gap. */
     public static List<EffectRecord> allOf(final ParameterGrid grid) {
         final Effects effects = grid.effects();
         final List<EffectRecord> records = new ArrayList<>();
@@ -32,6 +35,10 @@ public record EffectRecord(
                         contrast.verdict(),
                         contrast.outcome()));
             }
+            effect.mean()
+                    .filter(_ -> effect.uniform().isEmpty())
+                    .ifPresent(mean -> records.add(new EffectRecord(
+                            effect, MEAN, mean.ratio(), 1 - mean.alpha(), mean.verdict(), mean.outcome())));
             for (final Effect.Gap gap : effect.gaps()) {
                 records.add(new EffectRecord(
                         effect,

@@ -1,6 +1,7 @@
 package io.fizeau.results.grid;
 
 import io.fizeau.results.compare.OutcomeText;
+import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.Phrases;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,8 +22,10 @@ public final class EffectText {
 
     /** Returns one ratio if it holds in every setting, and otherwise the range in each direction, and where a result is missing. */
     public static String of(final Effect effect, final List<Factor> factors) {
-        final List<String> parts = new ArrayList<>(
-                effect.uniform().map(all -> List.of(all.outcome())).orElseGet(() -> ranges(effect, factors)));
+        final List<String> parts = new ArrayList<>(effect.uniform()
+                .map(all -> List.of(all.outcome()))
+                .orElseGet(() ->
+                        ranges(effect, pairs -> SettingText.of(settings(pairs), settings(effect.pairs()), factors))));
         final List<List<String>> settings = Stream.concat(
                         effect.pairs().stream().map(Contrast::setting),
                         effect.gaps().stream().map(Effect.Gap::setting))
@@ -36,41 +40,60 @@ public final class EffectText {
         return String.join("; ", parts);
     }
 
-    /** Returns the range of all ratios of several values, given from the best to the worst. */
-    public static String summary(final List<Effect> effects) {
-        final List<Effect> compared =
-                effects.stream().filter(effect -> !effect.pairs().isEmpty()).toList();
-        final List<Contrast> pairs =
-                compared.stream().flatMap(effect -> effect.pairs().stream()).toList();
-        final long gapCount =
-                effects.stream().mapToLong(effect -> effect.gaps().size()).sum();
-        final boolean matters = compared.stream().anyMatch(Effect::matters);
-        return Phrases.joinNonEmpty(
-                "; ",
-                pairs.isEmpty() ? "" : (matters ? "" : "unclear: ") + range(pairs),
-                matters ? "last is " + compared.getLast().value() : "",
-                gapCount == 0 ? "" : NumberFormats.pluralize(gapCount, "pair") + " without a result");
+    /** Returns the effect without the settings. */
+    public static String brief(final Effect effect) {
+        return effect.uniform().map(Contrast::outcome).orElseGet(() -> String.join("; ", ranges(effect, _ -> "")));
     }
 
-    private static List<String> ranges(final Effect effect, final List<Factor> factors) {
+    /** Returns the largest difference of several values in each direction, with the value that has it. */
+    public static String summary(final List<Effect> effects) {
+        final List<Map.Entry<String, Contrast>> differences = effects.stream()
+                .flatMap(effect -> Stream.concat(effect.differences(1).stream(), effect.differences(-1).stream())
+                        .map(pair -> Map.entry(effect.value(), pair)))
+                .sorted(Comparator.comparingDouble(
+                        difference -> difference.getValue().loss()))
+                .toList();
         final List<String> parts = new ArrayList<>();
-        final Set<List<String>> described = new HashSet<>();
-        for (final List<Contrast> differences : Stream.of(effect.differences(1), effect.differences(-1))
+        if (!differences.isEmpty()) {
+            parts.add(Stream.of(differences.getFirst(), differences.getLast())
+                    .map(end -> range(List.of(end.getValue())) + " (" + end.getKey() + ')')
+                    .distinct()
+                    .collect(Collectors.joining(" to ")));
+        }
+        rest(effects.stream().flatMap(EffectText::undecided).toList(), parts);
+        final long gapCount =
+                effects.stream().mapToLong(effect -> effect.gaps().size()).sum();
+        if (gapCount > 0) {
+            parts.add(NumberFormats.pluralize(gapCount, "pair") + " without a ratio");
+        }
+        return String.join("; ", parts);
+    }
+
+    private static List<String> ranges(final Effect effect, final Function<List<Contrast>, String> where) {
+        final List<String> parts = Stream.of(effect.differences(1), effect.differences(-1))
                 .filter(pairs -> !pairs.isEmpty())
                 .sorted(Comparator.comparingInt(pairs -> -pairs.size()))
-                .toList()) {
-            parts.add(Phrases.joinNonEmpty(
-                    " ", range(differences), SettingText.of(settings(differences), settings(effect.pairs()), factors)));
-            described.addAll(settings(differences));
-        }
-        final List<Contrast> rest = effect.pairs().stream()
-                .filter(pair -> !described.contains(pair.setting()))
-                .toList();
-        if (!rest.isEmpty()) {
-            // Only these measured ratios are known, and not that the values are the same.
-            parts.add((parts.isEmpty() ? "unclear: " : "otherwise unclear: ") + range(rest));
-        }
+                .map(pairs -> Phrases.joinNonEmpty(" ", range(pairs), where.apply(pairs)))
+                .collect(Collectors.toCollection(ArrayList::new));
+        rest(undecided(effect).toList(), parts);
         return parts;
+    }
+
+    /** Returns the pairs that are not shown to differ. */
+    private static Stream<Contrast> undecided(final Effect effect) {
+        final Set<List<String>> described = new HashSet<>(settings(effect.differences(1)));
+        described.addAll(settings(effect.differences(-1)));
+        return effect.pairs().stream().filter(pair -> !described.contains(pair.setting()));
+    }
+
+    /** Adds a phrase for any such pairs. Unless each is shown to be the same, only their measured ratios are known. */
+    private static void rest(final List<Contrast> pairs, final List<String> parts) {
+        if (!pairs.isEmpty()) {
+            parts.add((parts.isEmpty() ? "" : "otherwise ")
+                    + (pairs.stream().allMatch(pair -> pair.verdict() == Verdict.EQUIVALENT)
+                            ? pairs.getFirst().outcome()
+                            : "unclear: " + range(pairs)));
+        }
     }
 
     private static List<List<String>> settings(final List<Contrast> pairs) {
@@ -78,7 +101,7 @@ public final class EffectText {
     }
 
     /** Returns the lowest and the highest ratio of at least one pair. */
-    public static String range(final List<Contrast> pairs) {
+    private static String range(final List<Contrast> pairs) {
         final DoubleSummaryStatistics ratios =
                 pairs.stream().mapToDouble(pair -> pair.ratio().ratio()).summaryStatistics();
         return OutcomeText.changeRange(pairs.getFirst().metric(), ratios.getMin(), ratios.getMax());

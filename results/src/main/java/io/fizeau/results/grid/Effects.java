@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Compares each value of each factor with a reference, in every setting of the other factors. Immutable.
@@ -132,6 +133,19 @@ public final class Effects {
                 }
             }
         }
+        // A value that shares no setting with another one must not vanish.
+        final Set<String> named = ofFactor.stream()
+                .flatMap(effect -> Stream.of(effect.value(), effect.reference()))
+                .collect(Collectors.toSet());
+        ranking.stream()
+                .skip(1)
+                .filter(value -> !named.isEmpty() && !named.contains(value))
+                .forEach(value -> ofFactor.add(effect(
+                        factor,
+                        value,
+                        byValue.getOrDefault(value, Map.of()),
+                        ranking.getFirst(),
+                        byValue.getOrDefault(ranking.getFirst(), Map.of()))));
         ofFactor.sort(Comparator.comparingDouble(Effect::loss));
         effects.addAll(ofFactor);
     }

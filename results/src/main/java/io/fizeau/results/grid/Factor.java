@@ -14,9 +14,6 @@ import java.util.stream.IntStream;
  * @param isNumeric whether all values are numbers in one unit.
  */
 public record Factor(String name, List<String> values, boolean isNumeric) {
-    /** The name of the factor for the classes of one package that have the same methods. */
-    static final String CLASS = "jmh.class";
-
     /** What the values of a factor are, in the order of the tables. */
     public enum Kind {
         /** The names of benchmark classes. */
@@ -33,6 +30,7 @@ public record Factor(String name, List<String> values, boolean isNumeric) {
                 .flatMap(value -> NumberParser.any(value).stream())
                 .toList();
         if (numbers.size() < values.size()
+                || mayBeVersions(values)
                 || numbers.stream().map(ParsedNumber::unit).distinct().count() > 1) {
             return new Factor(name, values, false);
         }
@@ -46,10 +44,16 @@ public record Factor(String name, List<String> values, boolean isNumeric) {
                 true);
     }
 
+    /** As a version, 1.10 follows 1.9. */
+    private static boolean mayBeVersions(final List<String> values) {
+        return values.stream().anyMatch(value -> value.matches("\\d+\\.\\d"))
+                && values.stream().anyMatch(value -> value.matches("[1-9]\\d*\\.\\d\\d+|0\\.\\d+0"));
+    }
+
     /** Returns what the values are. */
     public Kind kind() {
         return switch (name) {
-            case CLASS -> Kind.CLASS;
+            case JmhBaseline.CLASS -> Kind.CLASS;
             case JmhBaseline.METHOD -> Kind.METHOD;
             default -> Kind.PARAMETER;
         };

@@ -37,6 +37,9 @@ final class GridFinder {
     private final Map<String, Set<String>> modesByClass;
     private final Map<String, Set<String>> methodsByClass;
 
+    /** A parameter with one value does not separate the methods that have it from the others. */
+    private final Set<String> varying;
+
     GridFinder(final RunEvaluation evaluation) {
         this.evaluation = evaluation;
         this.run = evaluation.run();
@@ -46,6 +49,8 @@ final class GridFinder {
                 .collect(Collectors.groupingBy(
                         row -> RowKey.className(row.key().benchmark()),
                         Collectors.mapping(Row::mode, Collectors.toSet())));
+        this.varying =
+                RowNames.varyingParams(run.rows().stream().map(this::params).toList());
         this.methodsByClass = shortNames.keySet().stream()
                 .collect(Collectors.groupingBy(
                         RowKey::className, Collectors.mapping(RowKey::methodName, Collectors.toSet())));
@@ -58,8 +63,9 @@ final class GridFinder {
                 final boolean isBaselineVariant = run.hasManifest()
                         && !member.key().variant().isEmpty()
                         && scenario.baselines().contains(member);
-                if (!isBaselineVariant
-                        && !TuningStage.CONFIRMATION.includes(member.key().params())) {
+                final boolean isConfirmation = run.isTuning()
+                        && TuningStage.CONFIRMATION.includes(member.key().params());
+                if (!isBaselineVariant && !isConfirmation) {
                     groups.computeIfAbsent(groupKey(member), _ -> new ArrayList<>())
                             .add(member);
                 }
@@ -76,7 +82,7 @@ final class GridFinder {
         final Row row = member.row();
         final Map<String, String> shared = new HashMap<>(row.key().params());
         final Metric lead = evaluation.leadMetric(member);
-        final List<String> metric = List.of(lead.id(), lead.unit());
+        final List<String> metric = List.of(lead.id(), lead.unit(), Cell.isSum(lead) ? row.iterationTime() : "");
         if (row.suite().isPresent()) {
             shared.remove(SuiteDescriptor.TRANSPORT);
             return List.of(
@@ -110,13 +116,16 @@ final class GridFinder {
             return SpecOptions.parse(row.key().transport()).values();
         }
         final Map<String, String> levels = new LinkedHashMap<>();
-        row.key().params().forEach((name, value) -> {
-            if (isFactor(name)) {
+        params(row).forEach((name, value) -> {
+            if (isFactor(name) && varying.contains(name)) {
                 levels.put(JarRows.declaredName(name), value);
             }
         });
-        levels.putIfAbsent(JmhResult.THREADS, "1");
         return levels;
+    }
+
+    private Map<String, String> params(final Row row) {
+        return run.hasManifest() ? row.key().params() : row.paramsInFile();
     }
 
     /** Puts a method with the first earlier one that was measured in any of its settings. */
@@ -145,9 +154,7 @@ final class GridFinder {
         final List<Map<String, String>> levels = new ArrayList<>();
         for (final ScenarioMember member : group) {
             final Map<String, String> own = new LinkedHashMap<>();
-            own.put(
-                    Factor.CLASS,
-                    RowKey.methodName(RowKey.className(member.key().benchmark())));
+            own.put(JmhBaseline.CLASS, JmhBaseline.value(member.key(), JmhBaseline.CLASS));
             own.put(JmhBaseline.METHOD, RowKey.methodName(member.key().benchmark()));
             own.putAll(settingOf(member.row()));
             levels.add(own);
@@ -183,9 +190,7 @@ final class GridFinder {
             case METHOD -> RowKey.className(name);
             case PARAMETER -> name;
         };
-        final ParameterGrid grid = new ParameterGrid(evaluation, benchmark, title(first, benchmark), factors, members);
-        // The rows themselves show how a time grows with one size.
-        return factors.size() > 1 || grid.isChoice(factors.getFirst()) ? Optional.of(grid) : Optional.empty();
+        return Optional.of(new ParameterGrid(evaluation, benchmark, title(first, benchmark), factors, members));
     }
 
     private String title(final Row row, final String benchmark) {

@@ -12,12 +12,15 @@ import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * The noise of a grid's rows, from the differences between their forks. A few forks say little about a variance, so it is
- * moderated with that of the rows with the same value (P. Baldi and A. D. Long, "A Bayesian framework for the analysis of microarray
+ * moderated with that of the other rows, above all those with the same value (P. Baldi and A. D. Long, "A Bayesian framework for the analysis of microarray
  * expression data", Bioinformatics 17, 2001). Not thread-safe.
  */
 final class Noise {
     /** The degrees of freedom that the other rows add to those of a row. */
     private static final double PRIOR_FREEDOM = 4;
+
+    /** With fewer degrees of freedom, pairing the rounds costs more than it can gain. */
+    private static final int MIN_PAIRED_FREEDOM = 3;
 
     /** From here on, Student's distribution is the normal one for our purpose. */
     private static final int MAX_FREEDOM = 1_000;
@@ -31,6 +34,10 @@ final class Noise {
     /** A sum of squared deviations. */
     private record Spread(double squares, double freedom) {
         static final Spread NONE = new Spread(0, 0);
+
+        double variance() {
+            return squares / freedom;
+        }
 
         Spread plus(final Spread other) {
             return new Spread(squares + other.squares, freedom + other.freedom);
@@ -51,8 +58,8 @@ final class Noise {
      */
     Noise(final List<Cell> cells, final boolean hasRounds) {
         final boolean isPaired = hasRounds
-                && cells.size() > 1
-                && cells.stream().map(Noise::rounds).distinct().count() == 1;
+                && cells.stream().map(Noise::rounds).distinct().count() == 1
+                && (cells.size() - 1) * (cells.getFirst().forks().size() - 1) >= MIN_PAIRED_FREEDOM;
         final Map<Integer, Double> byRound = isPaired
                 ? cells.stream()
                         .flatMap(cell -> cell.forks().stream())
@@ -95,8 +102,7 @@ final class Noise {
         for (final Pair pair : pairs) {
             for (final Cell cell : List.of(pair.reference(), pair.cell())) {
                 final Spread spread = moderated(cell, factor);
-                final double variance =
-                        spread.squares() / spread.freedom() / cell.forks().size();
+                final double variance = spread.variance() / cell.forks().size();
                 sum += variance;
                 uncertainty += variance * variance / spread.freedom();
                 isMeasured &= cell.forks().size() > 1;
@@ -130,11 +136,12 @@ final class Noise {
             final double variance = Math.max(Math.pow(Effects.ASSUMED_NOISE, 2), cell.iterationVariance());
             return new Spread(variance * MAX_FREEDOM, MAX_FREEDOM);
         }
-        final Spread ofValue = byValue.getOrDefault(valueOf(cell, factor), own);
-        final Spread pool = ofValue.freedom() > own.freedom() ? ofValue : total;
-        final double weight = Math.min(PRIOR_FREEDOM, pool.freedom() - own.freedom());
+        final double weight = Math.min(PRIOR_FREEDOM, total.freedom() - own.freedom());
+        // If forks fall into two regimes, the few rows of a value can all look quiet.
+        final Spread pool = byValue.getOrDefault(valueOf(cell, factor), own)
+                .plus(new Spread(PRIOR_FREEDOM * total.variance(), PRIOR_FREEDOM));
         // Quiet rows are no evidence that a noisy one was only unlucky.
-        final double prior = Math.max(pool.squares() / pool.freedom(), own.squares() / own.freedom());
+        final double prior = Math.max(pool.variance(), own.variance());
         return own.plus(new Spread(weight * prior, weight));
     }
 }

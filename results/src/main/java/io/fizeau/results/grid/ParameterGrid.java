@@ -7,11 +7,13 @@ import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.suite.Metric;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -52,7 +54,7 @@ public final class ParameterGrid {
                 .map(member -> Cell.of(evaluation, member.getValue(), metric, member.getKey()))
                 .toList();
         this.confirmed = cells.stream()
-                .filter(cell -> TuningStage.SCREENING.includes(cell.key().params()))
+                .filter(_ -> isScreening(first.key()))
                 .flatMap(cell -> evaluation
                         .findMember(new RowKey(
                                 cell.key().benchmark(),
@@ -60,6 +62,10 @@ public final class ParameterGrid {
                         .map(member -> Cell.of(evaluation, member, metric, cell.levels()))
                         .stream())
                 .toList();
+    }
+
+    private boolean isScreening(final RowKey key) {
+        return evaluation.run().isTuning() && TuningStage.SCREENING.includes(key.params());
     }
 
     /** Returns the grids of a run: each screening, and any other rows that can be paired. */
@@ -77,9 +83,11 @@ public final class ParameterGrid {
         return benchmark;
     }
 
-    /** Returns the benchmark, and what the rows share. */
+    /** Returns the benchmark, and what the rows share. It says if the effects come from a screening. */
     public String title() {
-        return title;
+        return isScreening(cells.getFirst().key()) && center().isEmpty()
+                ? title + ", " + TuningStage.SCREENING.label()
+                : title;
     }
 
     /** Returns whether a factor is something that users choose. The numbers of a JMH benchmark are mostly the size of its input. */
@@ -104,7 +112,7 @@ public final class ParameterGrid {
         return new Effects(
                 metric,
                 factors,
-                center.isPresent() ? freshCells() : cells,
+                center.isPresent() ? freshCells() : withLaterFailures(),
                 evaluation.run().hasManifest(),
                 evaluation
                         .jmhBaseline()
@@ -132,6 +140,33 @@ public final class ParameterGrid {
         return Stream.concat(
                         confirmed.stream(),
                         cells.stream().filter(cell -> !cell.isUsable() && !levels.contains(cell.levels())))
+                .toList();
+    }
+
+    /** Returns the rows, with the problem of any that has failed in the confirmation. */
+    private List<Cell> withLaterFailures() {
+        return cells.stream()
+                .map(cell -> confirmed.stream()
+                        .filter(later -> !later.isUsable() && later.levels().equals(cell.levels()))
+                        .findFirst()
+                        .orElse(cell))
+                .toList();
+    }
+
+    /** Returns the effects by factor and reference. The choices lead, and among the parameters the largest effect. */
+    public List<List<Effect>> inOrder(final Effects effects) {
+        return effects.all().stream()
+                .collect(Collectors.groupingBy(
+                        effect -> List.of(effect.factor().name(), effect.reference()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .sorted(Comparator.comparing(
+                                (List<Effect> own) -> !isBaseline(own.getFirst().factor()))
+                        .thenComparing(own -> own.getFirst().factor().kind())
+                        .thenComparing(own -> !isChoice(own.getFirst().factor()))
+                        .thenComparingDouble(own -> -own.getLast().loss()))
                 .toList();
     }
 

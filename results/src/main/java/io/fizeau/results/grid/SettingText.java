@@ -14,7 +14,7 @@ final class SettingText {
     private static final int MAX_LISTED_VALUES = 3;
 
     /** Conditions that other settings meet too say little. More of them are not worth their length, nor those that most others meet. */
-    private static final int MAX_LOOSE_CONDITIONS = 2;
+    private static final int MAX_LOOSE_CONDITIONS = 1;
 
     /** The values to which a factor is limited, in words. */
     private record Condition(int factor, Set<String> values, String preposition, String text) {}
@@ -43,7 +43,7 @@ final class SettingText {
                 .entrySet()
                 .stream()
                 .map(phrase -> phrase.getKey() + ' ' + phrase.getValue())
-                .collect(Collectors.joining(" "));
+                .collect(Collectors.joining(" and "));
         if (count == some.size()) {
             return text;
         }

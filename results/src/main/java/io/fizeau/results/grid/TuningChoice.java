@@ -11,6 +11,7 @@ import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.stats.RatioEstimate;
 import io.fizeau.results.suite.Metric;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,9 @@ import java.util.stream.Collectors;
  * @param ties the other finalists that are not shown to be worse than the {@link #winner}; none without one.
  */
 public record TuningChoice(ScenarioMember baseline, List<MetricComparison> finalists, List<ScenarioMember> ties) {
+    /** A finalist that is better than the center by more than this fraction wins, even if noise may explain it. */
+    private static final double MAX_CENTER_LOSS = 0.10;
+
     /** Returns the answers of a run; none unless it is a tuning that has reached its confirmation. */
     public static List<TuningChoice> allOf(final RunEvaluation evaluation) {
         final Map<RowKey, List<MetricComparison>> finalistsByBaseline = evaluation.scenarios().stream()
@@ -48,14 +52,19 @@ public record TuningChoice(ScenarioMember baseline, List<MetricComparison> final
 
     private static TuningChoice of(
             final RunEvaluation evaluation, final List<MetricComparison> unsorted, final List<RowKey> centers) {
-        // Among rows that are the same within the margin, the best is the one whose effects are known.
-        final List<MetricComparison> finalists = unsorted.stream()
-                .sorted(Comparator.comparing((MetricComparison each) -> each.verdict() != Verdict.BETTER)
-                        .thenComparingDouble(each -> each.logRegression()
-                                - (centers.contains(each.row())
-                                        ? Math.log1p(each.metric().threshold())
-                                        : 0)))
-                .toList();
+        final List<MetricComparison> finalists = new ArrayList<>(unsorted);
+        finalists.sort(Comparator.comparing((MetricComparison each) -> each.verdict() != Verdict.BETTER)
+                .thenComparingDouble(MetricComparison::logRegression));
+        // The screening has chosen the center, and its effects are known. Noise in the confirmation does not displace
+        // it.
+        final MetricComparison top = finalists.get(0);
+        finalists.sort(Comparator.comparing(each -> !(centers.contains(each.row())
+                && each.verdict() == Verdict.BETTER
+                && each.logRegression() - top.logRegression() < Math.log1p(MAX_CENTER_LOSS)
+                && !isWorse(
+                        evaluation.member(each.row()).row(),
+                        evaluation.member(top.row()).row(),
+                        top.metric()))));
         final MetricComparison best = finalists.get(0);
         final List<ScenarioMember> ties = finalists.stream()
                 .skip(1)

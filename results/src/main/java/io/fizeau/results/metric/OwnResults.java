@@ -1,5 +1,6 @@
 package io.fizeau.results.metric;
 
+import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.suite.Metrics;
 import java.util.List;
@@ -23,6 +24,17 @@ public final class OwnResults {
                         || row.suite().get().metrics().stream()
                                 .anyMatch(metric -> metric.id().equals(label))
                         || isDistribution(row, label));
+    }
+
+    /** Returns whether Fizeau's agent has added a secondary result to a row of a jar. Only a group's own results also have a prefix. */
+    public static boolean isOfAgent(final Row row, final String label) {
+        final int colon = label.indexOf(':');
+        return colon > 0
+                && !row.key().param(JarRows.MODE).isEmpty()
+                && !row.key().variant().isEmpty()
+                && !JmhScores.lacksRawData(row, label)
+                && JarMetrics.of(row).stream()
+                        .noneMatch(metric -> metric.label().equals(label.substring(0, colon)));
     }
 
     /** Returns the labels of a row's secondary results that are read as a profiler's. */

@@ -77,8 +77,10 @@ public final class RowMetrics {
     public static Optional<Metric> selected(final Row row, final String selection) {
         final String[] parts = selection.split("=", 2);
         if (parts.length == 1) {
-            return find(row, selection)
-                    .map(RowMetric::metric)
+            return JarMetrics.of(row).stream()
+                    .filter(metric -> metric.label().equals(selection))
+                    .findFirst()
+                    .or(() -> find(row, selection).map(RowMetric::metric))
                     .map(metric ->
                             metric.better() == MetricDirection.NEITHER ? metric.withKind(MetricKind.COUNTER) : metric);
         }

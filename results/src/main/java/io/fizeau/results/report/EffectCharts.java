@@ -30,7 +30,8 @@ final class EffectCharts {
     private static Optional<Chart> chart(final ParameterGrid grid, final Palette palette) {
         final Effects effects = grid.effects();
         final boolean hasChoice = effects.factors().stream().anyMatch(grid::isChoice);
-        final List<Effect> drawable = effects.all().stream()
+        final List<Effect> drawable = grid.inOrder(effects).stream()
+                .flatMap(List::stream)
                 .filter(effect -> !hasChoice || grid.isChoice(effect.factor()))
                 .filter(effect -> !effect.pairs().isEmpty()
                         && effect.pairs().stream()
@@ -56,7 +57,7 @@ final class EffectCharts {
         series.add(new ChartSeries("", Palette.NEUTRAL, SeriesKind.REFERENCE, List.of(ChartPoint.at(0, 1))));
         return Optional.of(new Chart(
                         "effects",
-                        grid.title() + '.',
+                        "Effects: " + grid.title() + '.',
                         "The ratio of " + grid.metric().label() + " between two values, with all else equal."
                                 + (hasRanges
                                         ? " The bar covers all other settings, and the point is their median."
@@ -66,7 +67,8 @@ final class EffectCharts {
                                         : ""),
                         new ChartAxis("", AxisUnit.NUMBER, AxisScale.NAMES),
                         new ChartAxis(
-                                hasRanges ? "ratio" : "ratio, " + effects.intervalHeading(),
+                                "ratio of " + grid.metric().label() + ", "
+                                        + (hasRanges ? "range" : effects.intervalHeading()),
                                 AxisUnit.RATIO,
                                 AxisScale.LOG),
                         names,
@@ -85,9 +87,7 @@ final class EffectCharts {
                 ratios[0],
                 ratios[ratios.length - 1],
                 PointKind.VALID,
-                effect.uniform()
-                        .map(Contrast::outcome)
-                        .orElseGet(() -> (effect.matters() ? "" : "unclear: ") + EffectText.range(effect.pairs())));
+                EffectText.brief(effect));
     }
 
     private static ChartPoint withInterval(final int index, final Effect effect) {

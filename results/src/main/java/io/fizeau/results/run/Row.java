@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -113,6 +114,20 @@ public record Row(
                 .ifPresent(result -> names.forEach(
                         name -> params.putIfAbsent(name, result.conditions().getOrDefault(name, ""))));
         return params.size() == key.params().size() ? key : new RowKey(key.benchmark(), params);
+    }
+
+    /** Returns the parameters of a JMH file's row, with its threads and its JVM. */
+    public Map<String, String> paramsInFile() {
+        final Map<String, String> params = new TreeMap<>(
+                keyWithConditions(Set.of(JmhResult.JDK, JmhResult.VM)).params());
+        params.putIfAbsent(JmhResult.THREADS, "1");
+        params.remove(JmhResult.MODE);
+        return params;
+    }
+
+    /** Returns the length of a measurement iteration as JMH writes it, or an empty string if it is unknown. */
+    public String iterationTime() {
+        return firstResultProperty(r -> r.iterationSettings().getOrDefault("measurementTime", ""));
     }
 
     private String firstResultProperty(final Function<JmhResult, String> property) {

@@ -55,7 +55,10 @@ public final class EffectTables {
                             || values.stream()
                                     .anyMatch(each ->
                                             each.matters() || !each.gaps().isEmpty())
-                    ? values
+                    ? values.stream()
+                            .sorted(Comparator.comparing(
+                                    each -> each.differences(-1).isEmpty()))
+                            .toList()
                     : List.of();
         }
     }
@@ -67,7 +70,12 @@ public final class EffectTables {
         this.evaluation = evaluation;
         this.bestRows =
                 TuningChoice.allOf(evaluation).stream().map(TuningChoice::best).collect(Collectors.toSet());
-        ParameterGrid.allOf(evaluation).forEach(this::addComparisons);
+        for (final ParameterGrid grid : ParameterGrid.allOf(evaluation)) {
+            final Effects effects = grid.effects();
+            grid.inOrder(effects).forEach(values -> comparisons.add(new Comparison(grid, effects, values)));
+        }
+        comparisons.sort(
+                Comparator.comparing(each -> each.effects().factors().stream().noneMatch(each.grid()::isBaseline)));
     }
 
     /**
@@ -83,24 +91,6 @@ public final class EffectTables {
                         .mapToObj(i -> new Step(i, tables.comparisons.get(i).values()))
                         .toList();
         return tables.tables(shown, tables.notes(shown));
-    }
-
-    /** The choices lead, and among the parameters the largest effect. */
-    private void addComparisons(final ParameterGrid grid) {
-        final Effects effects = grid.effects();
-        effects.all().stream()
-                .collect(Collectors.groupingBy(
-                        effect -> List.of(effect.factor().name(), effect.reference()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .values()
-                .stream()
-                .map(values -> new Comparison(grid, effects, values))
-                .sorted(Comparator.comparing((Comparison each) -> !grid.isBaseline(each.factor()))
-                        .thenComparing(each -> each.factor().kind())
-                        .thenComparing(each -> !grid.isChoice(each.factor()))
-                        .thenComparingDouble(each -> -each.values().getLast().loss()))
-                .forEach(comparisons::add);
     }
 
     /** Gives each choice of each grid one line after the other while there is room, and then the other factors. */
@@ -174,8 +164,10 @@ public final class EffectTables {
                 hasInterval |= effect.uniform().isPresent();
             }
             if (!rest.isEmpty()) {
-                lines.add(
-                        List.of("  " + rest.size() + " other " + factor.plural(), reference, EffectText.summary(rest)));
+                lines.add(List.of(
+                        "  " + rest.size() + (step.named().isEmpty() ? " " : " other ") + factor.plural(),
+                        reference,
+                        EffectText.summary(rest)));
             }
         }
         final Comparison first = comparisons.get(steps.getFirst().comparison());
@@ -199,6 +191,15 @@ public final class EffectTables {
 
     private List<LabeledText> notes(final Collection<Step> shown) {
         final List<LabeledText> notes = new ArrayList<>();
+        comparisons.stream()
+                .map(Comparison::grid)
+                .distinct()
+                .flatMap(grid -> grid.center().stream())
+                .filter(center -> !bestRows.contains(center))
+                .map(center -> evaluation.member(center).name())
+                .distinct()
+                .forEach(name -> notes.add(
+                        new LabeledText("  vs", name + ", the best row whose neighbours were measured again.")));
         if (shown.size() < comparisons.size()) {
             notes.add(new LabeledText(
                     "  more",

@@ -40,7 +40,7 @@ final class MultiRunDocument {
 
     private static final int MAX_SHORT_LINES = 5;
     private static final int MAX_SHORT_DIFFERENCES = 4;
-    private static final int MAX_VALUE_LENGTH = 24;
+    private static final int MAX_VALUE_LENGTH = 50;
     private static final int MAX_NAMES = 8;
     private static final int MAX_NAME_WIDTH = 44;
 

@@ -15,6 +15,7 @@ import io.fizeau.results.document.LabeledText;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.Phrases;
 import io.fizeau.results.document.ShellCommand;
+import io.fizeau.results.grid.ParameterGrid;
 import io.fizeau.results.metric.ForkMetrics;
 import io.fizeau.results.metric.MetricValue;
 import io.fizeau.results.metric.RowMetrics;
@@ -228,6 +229,9 @@ final class RunDocument {
             if (!baseline.isEmpty() && counts.merge(baseline, 1, Integer::sum) > MAX_COMBINATIONS) {
                 omitted.add(member.key());
             }
+        }
+        if (!isScreening(scenario)) {
+            ParameterGrid.allOf(evaluation).forEach(grid -> grid.center().ifPresent(omitted::remove));
         }
         final List<ScenarioMember> rows = scenario.members().stream()
                 .filter(member -> !omitted.contains(member.key()))

@@ -11,15 +11,16 @@ import io.fizeau.results.document.Highlight;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.JarMetrics;
 import io.fizeau.results.metric.MetricValue;
+import io.fizeau.results.metric.OwnResults;
 import io.fizeau.results.metric.RowMetric;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.JarRows;
 import io.fizeau.results.run.JmhResult;
 import io.fizeau.results.run.Row;
-import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.ShortNames;
 import io.fizeau.results.run.Variant;
+import io.fizeau.results.suite.Aggregation;
 import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
@@ -74,28 +75,22 @@ final class ScoreTables {
     }
 
     List<DocumentTable> tables() {
-        final Map<List<Object>, List<ScenarioMember>> byColumns = new LinkedHashMap<>();
-        final Map<List<Object>, Set<String>> parameters = new HashMap<>();
-        for (final List<ScenarioMember> ofClass : members.stream()
+        final Set<String> varying = RowNames.varyingParams(
+                members.stream().map(member -> parameters(member.row())).toList());
+        final boolean hasSeveralModes =
+                members.stream().map(member -> member.row().mode()).distinct().count() > 1;
+        return members.stream()
                 .collect(Collectors.groupingBy(
                         member -> List.of(
-                                RowKey.className(member.key().benchmark()),
-                                parameters(member.row()).keySet(),
+                                shownParameters(member.row(), varying),
                                 member.row().mode(),
                                 score(member)),
                         LinkedHashMap::new,
                         Collectors.toList()))
-                .values()) {
-            final Set<String> shown = shownParameters(ofClass);
-            final List<Object> key = List.of(shown, ofClass.getFirst().row().mode(), score(ofClass.getFirst()));
-            parameters.put(key, shown);
-            byColumns.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(ofClass);
-        }
-        final boolean hasSeveralModes =
-                members.stream().map(member -> member.row().mode()).distinct().count() > 1;
-        return byColumns.entrySet().stream()
-                .map(table -> new DocumentTable(
-                        grid(table.getValue(), parameters.getOrDefault(table.getKey(), Set.of()), hasSeveralModes)))
+                .values()
+                .stream()
+                .map(rows -> new DocumentTable(
+                        grid(rows, shownParameters(rows.getFirst().row(), varying), hasSeveralModes)))
                 .toList();
     }
 
@@ -103,30 +98,25 @@ final class ScoreTables {
         return RowMetrics.primaryMetrics(member.row()).getFirst();
     }
 
-    /** Returns the parameters that vary or that the user has set, and the threads unless there is one. */
-    private Set<String> shownParameters(final List<ScenarioMember> ofClass) {
-        final List<Map<String, String>> parameters =
-                ofClass.stream().map(member -> parameters(member.row())).toList();
-        final Set<String> names = new TreeSet<>(RowNames.differingParams(parameters));
-        parameters.getFirst().forEach((name, value) -> {
-            if (name.equals(JmhResult.THREADS)
-                    ? !value.equals("1")
-                    : run.manifest().comparison().selectedParams().contains(name)) {
-                names.add(name);
-            }
-        });
-        return names;
+    /** Returns those of a row's parameters that vary in the run or that the user has set, and its threads unless all rows have one. */
+    private Set<String> shownParameters(final Row row, final Set<String> varying) {
+        return parameters(row).entrySet().stream()
+                .filter(parameter -> varying.contains(parameter.getKey())
+                        || run.manifest().comparison().selectedParams().contains(parameter.getKey())
+                        || (parameter.getKey().equals(JmhResult.THREADS)
+                                && !parameter.getValue().equals("1")))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private Map<String, String> parameters(final Row row) {
-        final Map<String, String> parameters = new HashMap<>(row.key().params());
-        parameters.remove(JmhResult.MODE);
+        final Map<String, String> parameters =
+                new HashMap<>(run.hasManifest() ? row.key().params() : row.paramsInFile());
         if (run.manifest().isJarRun()) {
             parameters.remove(JarRows.MODE);
             parameters.remove(JarRows.THREADS);
             parameters.put(JmhResult.THREADS, row.key().param(JarRows.THREADS));
         }
-        parameters.putIfAbsent(JmhResult.THREADS, "1");
         parameters.put(JmhResult.BATCH_SIZE, row.batchSize().isEmpty() ? "1" : row.batchSize());
         return parameters;
     }
@@ -153,7 +143,8 @@ final class ScoreTables {
                         Stream.of(new Column(
                                 GridColumn.left("range of forks"),
                                 scores.stream().map(MetricValue::rangeText).toList(),
-                                MetricValue::rangeText)),
+                                // The forks are only parts of a sum.
+                                value -> value.metric().aggregation() == Aggregation.SUM ? "" : value.rangeText())),
                         further.stream()
                                 .map(own -> column(
                                         GridColumn.right(own.heading()),
@@ -161,7 +152,7 @@ final class ScoreTables {
                                         member -> SuiteTable.text(evaluation, member, own))),
                         Stream.of(
                                 column(GridColumn.right("forks"), rows, this::forkCount),
-                                column(GridColumn.right("ratio"), rows, this::ratio),
+                                column(GridColumn.right("ratio of " + score.label()), rows, this::ratio),
                                 column(
                                         GridColumn.left(""),
                                         rows,
@@ -223,7 +214,9 @@ final class ScoreTables {
 
     private Stream<Metric> secondaries(final ScenarioMember member) {
         final Stream<Metric> metrics = isFull
-                ? RowMetrics.of(member.row()).stream().map(RowMetric::metric)
+                ? RowMetrics.of(member.row()).stream()
+                        .map(RowMetric::metric)
+                        .filter(metric -> !OwnResults.isOfAgent(member.row(), metric.id()))
                 : Stream.concat(RowMetrics.ofBenchmark(member.row()), Stream.of(evaluation.leadMetric(member)));
         final Map<String, Metric> byId = new LinkedHashMap<>();
         metrics.forEach(metric -> byId.putIfAbsent(metric.id(), metric));

@@ -37,7 +37,11 @@ final class TuningAnswers {
                     prefix
                             + choice.winner()
                                     .map(best -> ShellCommand.quoted(best.row().transport()) + " is "
-                                            + best.outcomeText() + " than "
+                                            + best.outcomeText()
+                                            + (evaluation.checks().metrics().isEmpty()
+                                                    ? ""
+                                                    : " in " + best.metric().label())
+                                            + " than "
                                             + baseline)
                                     .orElse(
                                             isTested

@@ -79,6 +79,24 @@ class EffectsTest {
     }
 
     @Test
+    void shouldRarelyNameAnEffectIfTwoForksFallIntoTwoRegimes() {
+        Random random = new Random(4);
+
+        long count = IntStream.range(0, GRIDS)
+                .filter(_ -> effects(
+                                "a=x,y,z b=1,2,3,4",
+                                false,
+                                _ -> random.doubles(2)
+                                        .map(chance -> (chance < 0.3 ? 0.26 : 0) + 0.005 * random.nextGaussian())
+                                        .toArray())
+                        .stream()
+                        .anyMatch(Effect::matters))
+                .count();
+
+        assertThat(count).isLessThanOrEqualTo(GRIDS / 20);
+    }
+
+    @Test
     void shouldCoverEveryPlantedRatioAndCancelWhatARoundShares() {
         Random random = new Random(1);
         Map<String, Double> planted = Map.of("x", 1.0, "y", 1.3, "z", 2.0, "1", 1.0, "2", 83.0, "3", 2.0);

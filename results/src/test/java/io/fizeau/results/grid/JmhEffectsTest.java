@@ -3,9 +3,13 @@ package io.fizeau.results.grid;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fizeau.results.compare.RunEvaluation;
 import io.fizeau.results.document.OutputFormat;
+import io.fizeau.results.run.RunChecks;
+import io.fizeau.results.run.RunReader;
 import io.fizeau.results.table.RunTable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +68,7 @@ class JmhEffectsTest {
 
         assertThat(text)
                 .containsPattern(
-                        "impl=insertion merge 1[23]x to 7\\d\\dx slower from size=1000; 2\\.[78]x faster at size=10 2 other values of size 10 ")
+                        "impl=insertion merge 1[23]x to 7\\d\\dx slower from size=1000; 2\\.[78]x faster at size=10 2 values of size 10 ")
                 .doesNotContain("best", "unclear");
         assertThat(text.contains("A row with one fork is assumed to vary by 5%"))
                 .isEqualTo(forks == 1);
@@ -81,8 +85,8 @@ class JmhEffectsTest {
                                         ? 100
                                         : p.get("permits").equals("1") ? 160 : 50)
                         .show())
-                .containsPattern("workers=1 16 (1.9x to )?2.0x( to 2.1x)? slower from permits=32 with tasks=few;"
-                        + " 1.6x faster at permits=1 with tasks=few; otherwise unclear: ");
+                .containsPattern("workers=1 16 (1.9x to )?2.0x( to 2.1x)? slower from permits=32 and with tasks=few;"
+                        + " 1.6x faster at permits=1 and with tasks=few; otherwise unclear: ");
     }
 
     @Test
@@ -95,7 +99,7 @@ class JmhEffectsTest {
                                                 .get(p.get("lock"))
                                         + (p.get("buffer").equals("off") ? 20 : 0))
                         .show())
-                .containsPattern("buffer=off on 3.0x slower with lock=none; otherwise unclear: ");
+                .containsPattern("buffer=off on 3.0x slower with lock=none; otherwise ");
     }
 
     @Test
@@ -150,7 +154,7 @@ class JmhEffectsTest {
 
         assertThat(file.show())
                 .containsPattern(
-                        "Json vs effect on time per operation \\S+ CI\\) slow fast 2.0x slower \\(\\S+\\) 2 other values of size 10 ");
+                        "Json vs effect on time per operation \\S+ CI\\) slow fast 2.0x slower \\(\\S+\\) 2 values of size 10 ");
         assertThat(JmhGrid.squeezed(file.table("depth=2"), true)).containsPattern("CI\\) depth=1 2 same .* slow fast");
     }
 
@@ -169,11 +173,104 @@ class JmhEffectsTest {
     }
 
     @Test
+    void shouldTakeAClassAsTheBaseline() throws IOException {
+        JmhGrid file = new JmhGrid(directory, 3)
+                .add("Unrelated.run", "impl=a,b", _ -> 1)
+                .add("Heap.add", SIZES.strip(), JmhEffectsTest::size)
+                .add("Sorted.add", SIZES.strip(), p -> 50 * size(p));
+
+        assertThat(JmhGrid.squeezed(file.table("Sorted"), true))
+                .containsPattern("manifest demo.\\*.add vs [^|]* Heap Sorted (49|50|51)x faster .* Unrelated.run vs");
+    }
+
+    @Test
+    void shouldNotHideAValueThatWinsSomewhereAmongManyOthers() throws IOException {
+        JmhGrid file = new JmhGrid(directory, 3)
+                .add("Draw.draw", "impl=" + numbers(60).replaceAll("\\d+", "i$0") + " size=1,2", p -> {
+                    double time = Double.parseDouble(p.get("impl").substring(1));
+                    return time == 60 && size(p) == 1 ? 0.25 : time == 60 ? 9_000 : time;
+                });
+
+        assertThat(file.show()).containsPattern("impl=i60 i1 [^;]*x slower at size=2; [^;]*x faster at size=1 ");
+    }
+
+    @Test
+    void shouldCompareMethodsThatDifferOnlyInAConstantParameter() throws IOException {
+        assertThat(new JmhGrid(directory, 3)
+                        .add("Store.map", "compression=0" + SIZES, JmhEffectsTest::size)
+                        .add("Store.sql", SIZES.strip(), p -> 3 * size(p))
+                        .show())
+                .containsPattern(" sql map 3.0x slower");
+    }
+
+    @Test
+    void shouldShowAParameterThatDiffersOnlyBetweenClasses() throws IOException {
+        assertThat(new JmhGrid(directory, 1)
+                        .add("A.run", "size=10", JmhEffectsTest::size)
+                        .add("B.run", "size=1000", JmhEffectsTest::size)
+                        .show())
+                .contains("A.run 10 ", "B.run 1000 ")
+                .doesNotContain("slower");
+    }
+
+    @Test
+    void shouldNotOrderVersionsAsDecimalsNorMistakeAParameterForATuning() throws IOException {
+        assertThat(new JmhGrid(directory, 3)
+                        .add(
+                                "Lib.run",
+                                "tuning=screening,confirmation version=1.8,1.9,1.10,1.11",
+                                p -> p.get("tuning").equals("screening")
+                                        ? 10
+                                        : p.get("version").length() == 3 ? 5 : 30)
+                        .show())
+                .contains("slower with version=1.10 or 1.11", "faster with version=1.8 or 1.9");
+    }
+
+    @Test
+    void shouldNameAValueThatSharesNoSetting() throws IOException {
+        assertThat(new JmhGrid(directory, 3)
+                        .add("Lib.run", "impl=a,b size=1,2", p -> p.get("impl").equals("a") ? 1 : 2)
+                        .add("Lib.run", "impl=c size=3", _ -> 1)
+                        .show())
+                .contains("impl=c a no result up to size=2; no result for a at size=3");
+    }
+
+    @Test
+    void shouldNotInventARatioToNoAllocation() throws IOException {
+        JmhGrid file = new JmhGrid(directory, 3)
+                .add("Lib.run", "impl=a,b", _ -> 1)
+                .secondary("gc.alloc.rate.norm", "B/op", p -> p.contains("\"a\"") ? 0.0001 : 16);
+
+        assertThat(JmhGrid.squeezed(file.table("", "gc.alloc.rate.norm"), true)).contains("impl=a b no ratio (0 B)");
+    }
+
+    @Test
+    void shouldCompareEventsPerIteration() throws IOException {
+        String row = """
+                {"benchmark": "a.B.c", "mode": "thrpt", "params": {"impl": "%s"},
+                 "primaryMetric": {"score": 1, "scoreUnit": "ops/s", "rawData": %2$s},
+                 "secondaryMetrics": {"hits": {"score": %3$d, "scoreUnit": "#", "rawData": %2$s}}}""";
+        Path file = Files.writeString(
+                directory.resolve("events.json"),
+                '['
+                        + row.formatted("a", "[[9, 9], [9, 9]]", 36)
+                        + ','
+                        + row.formatted("b", "[[9, 9, 9], [9, 9, 9], [9, 9, 9]]", 81)
+                        + ']');
+
+        assertThat(JmhGrid.squeezed(
+                        new RunTable(RunEvaluation.of(
+                                RunReader.read(file), "", new RunChecks(List.of("hits=higher"), 0, false, false))),
+                        true))
+                .containsPattern("effect on hits .* same \\(within 3%\\)");
+    }
+
+    @Test
     void shouldGiveValuesWithoutAnEffectOneLine() throws IOException {
         assertThat(new JmhGrid(directory, 1)
                         .add("Same.run", "impl=a,b,c,d,e,f", _ -> 100)
                         .show())
-                .containsPattern("5 other values of impl \\w unclear: \\S+ to \\d% slower noise ");
+                .containsPattern("5 values of impl \\w unclear: \\S+ to \\d% slower noise ");
     }
 
     @ParameterizedTest
@@ -192,7 +289,7 @@ class JmhEffectsTest {
         List<String> lines = OutputFormat.TEXT.render(table, true).lines().toList();
 
         assertThat(lines.subList(0, 28))
-                .anyMatch(line -> line.contains("other values of impl"))
+                .anyMatch(line -> line.contains("values of impl"))
                 .anyMatch(line -> line.contains("slower"))
                 .anyMatch(line -> line.contains("not interleaved"));
         assertThat(lines)
@@ -200,7 +297,7 @@ class JmhEffectsTest {
                 .anyMatch(line -> line.matches("benchmark +impl +size +time per operation +forks"));
         assertThat(JmhGrid.squeezed(table, false))
                 .contains("impl=aRatherLongNameOfAnImplementation" + 400 / classCount + ' ')
-                .doesNotContain("other values");
+                .doesNotContain("values of");
     }
 
     @Test

@@ -26,9 +26,10 @@ class SettingTextTest {
             .* 10*;                    up to size=100
             .* (10|100|1k);            from size=10 to 1k
             .* (1|10k);                at size=1 or 10k
-            put c 10;                  in put with lock=c at size=10
+            put c 10;                  in put and with lock=c and at size=10
+            get a 1k|put a 1.*;        in 6 of 10 settings with lock=a
             get (a 1|b 10|c 1k|d 10k); in 4 of 40 settings
-            get a 1|put b 1;           in 2 of 4 settings with lock=a or b at size=1
+            get a 1|put b 1;           in 2 of 40 settings
             get (a 1|b 10);            in 2 of 40 settings
             """)
     void shouldNameExactlyTheSettingsOrCountThem(String pattern, String text) {

@@ -144,6 +144,18 @@ class TuningTest {
                 .containsPattern("mtu=8192 (1408|4096) invalid \\(");
     }
 
+    @Test
+    void shouldNotRecommendAWinnerOfTheScreeningThatFailsLater() {
+        String winner = SPECS.getFirst();
+
+        RunEvaluation evaluation = tune(
+                8, spec -> spec.equals(winner) ? 5_000 : 10_000, spec -> spec.equals(winner) ? Double.NaN : 10_000);
+
+        assertThat(ParameterGrid.allOf(evaluation).getFirst().effects().all())
+                .noneMatch(Effect::matters)
+                .anyMatch(effect -> !effect.gaps().isEmpty());
+    }
+
     @ParameterizedTest
     @CsvSource({"0.18, true", "5.6, false"})
     void shouldConfirmAgainstABaselineThatIsACombinationItself(double factor, boolean wins) {

@@ -298,7 +298,7 @@ public final class JarPlan implements RowPlan {
                 forks.values().stream().map(fork -> fork.benchmark().key()).toList());
         BASELINE.rejectIf(
                 !known.containsKey(baseline),
-                baseline + " is no method, and not the value of exactly one parameter that varies; "
+                baseline + " is no method or class, and not the value of exactly one parameter that varies; "
                         + (known.isEmpty()
                                 ? "the run compares nothing"
                                 : known.values().stream()

@@ -65,7 +65,7 @@ class OptionGridTest {
         assertThat(tuning.typicalConfirmation().scenarios())
                 .isNotEmpty()
                 .allSatisfy(scenario -> assertThat(scenario.rows().stream().map(TransportRows::transport))
-                        .hasSize(1 + Math.min(3, otherCount))
+                        .hasSize(1 + Math.min(4, otherCount))
                         .startsWith(baseline)
                         .doesNotHaveDuplicates());
     }
