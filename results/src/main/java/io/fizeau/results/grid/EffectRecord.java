@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One record of the exported table {@code effects}. Immutable.
+ * One record of the exported table of effects. Immutable.
  *
  * @param condition the other factors as {@code name=value;name=value}; empty if the ratio holds in all their settings.
  * @param confidence the level of the ratio's interval; NaN without a ratio.

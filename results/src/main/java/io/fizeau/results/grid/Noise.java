@@ -1,8 +1,8 @@
 package io.fizeau.results.grid;
 
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.stats.RatioEstimate;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -25,7 +25,7 @@ final class Noise {
     /** From here on, Student's distribution is the normal one for our purpose. */
     private static final int MAX_FREEDOM = 1_000;
 
-    private final Map<Cell, Spread> byCell = new IdentityHashMap<>();
+    private final Map<RowKey, Spread> byCell = new HashMap<>();
     private final Map<List<Object>, Spread> byValue = new HashMap<>();
     private final Map<List<Object>, Double> quantiles = new HashMap<>();
     private final Spread total;
@@ -73,11 +73,11 @@ final class Noise {
                     .toArray();
             final int freedom = logs.length - 1;
             final Spread spread = new Spread(freedom * Variance.of(logs).getAsDouble() / share, freedom);
-            byCell.put(cell, spread);
+            byCell.put(cell.key(), spread);
             IntStream.range(0, cell.levels().size())
                     .forEach(factor -> byValue.merge(valueOf(cell, factor), spread, Spread::plus));
         }
-        total = cells.stream().map(byCell::get).reduce(Spread.NONE, Spread::plus);
+        total = cells.stream().map(Cell::key).map(byCell::get).reduce(Spread.NONE, Spread::plus);
         totalFreedom = share * total.freedom();
     }
 
@@ -131,7 +131,7 @@ final class Noise {
 
     /** Returns the spread of a row's forks, with what the other rows add to it. */
     private Spread moderated(final Cell cell, final int factor) {
-        final Spread own = byCell.getOrDefault(cell, Spread.NONE);
+        final Spread own = byCell.getOrDefault(cell.key(), Spread.NONE);
         if (own.freedom() == 0) {
             final double variance = Math.max(Math.pow(Effects.ASSUMED_NOISE, 2), cell.iterationVariance());
             return new Spread(variance * MAX_FREEDOM, MAX_FREEDOM);
