@@ -27,6 +27,17 @@ public final class Settings {
         explicitValues.forEach((name, text) -> values.put(name, parse(name, text)));
     }
 
+    /** Copies settings with one more explicit value, and parses only that. */
+    private Settings(final Settings other, final String name, final String text) {
+        final Map<String, String> texts = new LinkedHashMap<>(other.explicitValues);
+        texts.put(name, text);
+        this.ownerName = other.ownerName;
+        this.declaredOptions = other.declaredOptions;
+        this.explicitValues = Collections.unmodifiableMap(texts);
+        this.values = new LinkedHashMap<>(other.values);
+        values.put(name, parse(name, text));
+    }
+
     /**
      * Validates explicit values against the declared options.
      *
@@ -63,9 +74,7 @@ public final class Settings {
      * @throws TransportException if the value is invalid.
      */
     public Settings with(final Option<?> option, final String text) {
-        final Map<String, String> newValues = new LinkedHashMap<>(explicitValues);
-        newValues.put(option.name(), text);
-        return new Settings(ownerName, declaredOptions, newValues);
+        return new Settings(this, option.name(), text);
     }
 
     /**
