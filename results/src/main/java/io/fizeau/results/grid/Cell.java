@@ -21,7 +21,8 @@ import org.apache.commons.statistics.descriptive.Variance;
  * One row of a grid. Immutable.
  *
  * @param levels its value of each factor.
- * @param log the logarithm of the value that the tables print, or of its mean per iteration if that is a sum.
+ * @param log the logarithm of the value that the tables print, or of its mean per iteration if that is a sum; NaN if it is
+ *     invalid or unknown. A value of zero has one too, so that it can be ranked.
  * @param problem why the row has no usable value, such as {@code invalid (saturated)}; empty if it has one.
  * @param iterationVariance the variance of that logarithm that the iterations of the first fork imply; 0 if there is only one.
  */
@@ -48,13 +49,15 @@ record Cell(RowKey key, List<String> levels, double log, String problem, List<Fo
             }
         }
         final MetricValue value = evaluation.value(member, metric);
-        final double log =
-                isSum ? forks.stream().mapToDouble(Fork::log).average().orElse(Double.NaN) : Math.log(value.value());
+        final Validity validity = evaluation.validity(member);
+        final double log = isSum && !forks.isEmpty()
+                ? forks.stream().mapToDouble(Fork::log).average().orElseThrow()
+                : Math.log(Math.max(value.value(), Math.max(metric.floor(), Double.MIN_NORMAL)));
         return new Cell(
                 member.key(),
                 levels,
-                log,
-                problem(evaluation.validity(member), value, Double.isFinite(log) && !forks.isEmpty()),
+                validity.isValid() && !value.isLowerBound() ? log : Double.NaN,
+                problem(validity, value, Double.isFinite(log) && !forks.isEmpty()),
                 forks,
                 member.row().successfulForks().stream()
                         .flatMap(fork -> fork.primary().stream())
@@ -77,7 +80,7 @@ record Cell(RowKey key, List<String> levels, double log, String problem, List<Fo
             return "only a lower bound";
         }
         if (value.isPresent()
-                && (value.value() == 0 || value.measuredValue() < value.metric().floor())) {
+                && (value.value() <= 0 || value.measuredValue() < value.metric().floor())) {
             return "no ratio (" + value.text() + ')';
         }
         return hasLogarithm ? "" : NO_RESULT;

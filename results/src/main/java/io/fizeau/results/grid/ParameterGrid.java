@@ -191,7 +191,11 @@ public final class ParameterGrid {
      * the worst of those that differ from the winner only in that.
      */
     public List<RowKey> finalists() {
-        final List<Cell> ranking = bestFirst(cells);
+        // A row without allocation has no ratio, but it is the best.
+        final List<Cell> ranking = cells.stream()
+                .filter(cell -> Double.isFinite(cell.log()))
+                .sorted(Comparator.comparingDouble(cell -> cell.cost(metric)))
+                .toList();
         if (ranking.isEmpty()) {
             return List.of();
         }

@@ -55,8 +55,7 @@ public record TuningChoice(ScenarioMember baseline, List<MetricComparison> final
         final List<MetricComparison> finalists = new ArrayList<>(unsorted);
         finalists.sort(Comparator.comparing((MetricComparison each) -> each.verdict() != Verdict.BETTER)
                 .thenComparingDouble(MetricComparison::logRegression));
-        // The screening has chosen the center, and its effects are known. Noise in the confirmation does not displace
-        // it.
+        // The screening has chosen the center, and its effects are known. Later noise does not displace it.
         final MetricComparison top = finalists.get(0);
         finalists.sort(Comparator.comparing(each -> !(centers.contains(each.row())
                 && each.verdict() == Verdict.BETTER

@@ -8,6 +8,7 @@ import io.fizeau.results.document.OutputFormat;
 import io.fizeau.results.run.Manifest;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.RunArgument;
+import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.run.RunReader;
 import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.store.CsvExport;
@@ -129,6 +130,34 @@ class TuningTest {
         assertThat(JmhGrid.squeezed(new RunTable(evaluation), true))
                 .contains("best keep aeron-udp")
                 .doesNotContain("vs best");
+    }
+
+    @Test
+    void shouldConfirmARowWhoseSelectedCostIsZero() {
+        RunFolderBuilder run = new RunFolderBuilder(directory.resolve("run")).transport("aeron-udp", "spin");
+        run.manifest()
+                .putObject("order")
+                .putArray(TuningStage.PARAMETER)
+                .add("confirmation")
+                .add("screening");
+        for (String spec : SPECS) {
+            run.transport(spec, "spin")
+                    .fork(
+                            0,
+                            RunFolderBuilder.CLOSED,
+                            TuningStage.SCREENING.applyTo(Map.of("transport", spec, "messageBytes", "1024")),
+                            "sample",
+                            "{\"score\": 1, \"scoreUnit\": \"ns/op\", \"rawDataHistogram\": [[[[9000, 2000]]]]}",
+                            "{\"server:alloc.norm\": {\"score\": %d, \"scoreUnit\": \"B/op\", \"rawData\": [[%1$d]]}}"
+                                    .formatted(spec.equals(SPECS.getLast()) ? 0 : 64));
+        }
+
+        RunEvaluation evaluation = RunEvaluation.of(
+                RunReader.read(run.write()), "", new RunChecks(List.of("server:alloc.norm"), 0, false, false));
+
+        assertThat(ParameterGrid.allOf(evaluation).getFirst().finalists())
+                .map(RowKey::transport)
+                .startsWith(SPECS.getLast());
     }
 
     @Test
