@@ -215,6 +215,7 @@ def _draw_lines(ax: Axes, chart: dict) -> dict:
             handle = _draw_reference(ax, chart, line, marks)
         elif line["kind"] == "area":
             x, y = _columns(marks)[:2]
+            ax.plot(x, y, color=line["colour"], linewidth=0.5)
             handle = ax.fill_between(x, y, color=line["colour"], alpha=0.3, linewidth=0)
         elif line["kind"] == "marker":
             # Above the axes, because a vertical line without a label would look like a drop of the row's line.
