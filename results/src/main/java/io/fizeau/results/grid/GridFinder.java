@@ -128,7 +128,7 @@ final class GridFinder {
         return run.hasManifest() ? row.key().params() : row.paramsInFile();
     }
 
-    /** Puts a method with the first earlier one that was measured in any of its settings. */
+    /** Groups each method with the first preceding method that shares a combination of parameters with it. */
     private Collection<List<ScenarioMember>> byComparableMethods(final List<ScenarioMember> group) {
         final Map<RowKey, String> leaders = new HashMap<>();
         final Map<String, List<ScenarioMember>> byLeader = new LinkedHashMap<>();

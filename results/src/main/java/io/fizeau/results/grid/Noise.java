@@ -137,10 +137,10 @@ final class Noise {
             return new Spread(variance * MAX_FREEDOM, MAX_FREEDOM);
         }
         final double weight = Math.min(PRIOR_FREEDOM, total.freedom() - own.freedom());
-        // If forks fall into two regimes, the few rows of a value can all look quiet.
+        // If forks are bimodal, the few rows of a value can all have a low variance by chance.
         final Spread pool = byValue.getOrDefault(valueOf(cell, factor), own)
                 .plus(new Spread(PRIOR_FREEDOM * total.variance(), PRIOR_FREEDOM));
-        // Quiet rows are no evidence that a noisy one was only unlucky.
+        // A low variance of other rows is no evidence that a high one is due to chance.
         final double prior = Math.max(pool.variance(), own.variance());
         return own.plus(new Spread(weight * prior, weight));
     }

@@ -64,33 +64,27 @@ class EffectsTest {
             String parameters, int forks, double noiseOfX, double noise) {
         Random random = new Random(3);
 
-        long count = IntStream.range(0, GRIDS)
-                .filter(_ -> effects(
-                                parameters,
-                                false,
-                                levels -> random.doubles(forks)
-                                        .map(_ -> (levels.contains("x") ? noiseOfX : noise) * random.nextGaussian())
-                                        .toArray())
-                        .stream()
-                        .anyMatch(Effect::matters))
-                .count();
-
-        assertThat(count).isLessThanOrEqualTo(GRIDS / 20);
+        assertRarelyNamesAnEffect(
+                parameters,
+                levels -> random.doubles(forks)
+                        .map(_ -> (levels.contains("x") ? noiseOfX : noise) * random.nextGaussian())
+                        .toArray());
     }
 
     @Test
-    void shouldRarelyNameAnEffectIfTwoForksFallIntoTwoRegimes() {
+    void shouldRarelyNameAnEffectIfForksAreBimodal() {
         Random random = new Random(4);
 
+        assertRarelyNamesAnEffect(
+                "a=x,y,z b=1,2,3,4",
+                _ -> random.doubles(2)
+                        .map(chance -> (chance < 0.3 ? 0.26 : 0) + 0.005 * random.nextGaussian())
+                        .toArray());
+    }
+
+    private static void assertRarelyNamesAnEffect(String parameters, Function<List<String>, double[]> logs) {
         long count = IntStream.range(0, GRIDS)
-                .filter(_ -> effects(
-                                "a=x,y,z b=1,2,3,4",
-                                false,
-                                _ -> random.doubles(2)
-                                        .map(chance -> (chance < 0.3 ? 0.26 : 0) + 0.005 * random.nextGaussian())
-                                        .toArray())
-                        .stream()
-                        .anyMatch(Effect::matters))
+                .filter(_ -> effects(parameters, false, logs).stream().anyMatch(Effect::matters))
                 .count();
 
         assertThat(count).isLessThanOrEqualTo(GRIDS / 20);
