@@ -65,13 +65,13 @@ public final class RunResults {
     }
 
     /**
-     * Checks the rows against latency limits, and returns the {@link ExitStatus} of {@code fizeau show --slo}.
+     * Checks the rows against latency limits and required guarantees, and returns the {@link ExitStatus} of {@code fizeau show --slo}.
      *
      * @param output receives the text that it prints, after an empty line.
      */
-    public int checkLimits(final List<SloLimit> limits, final Consumer<String> output) {
+    public int checkLimits(final List<SloLimit> limits, final List<String> needs, final Consumer<String> output) {
         try {
-            final SloTable table = new SloTable(evaluation, limits, List.of());
+            final SloTable table = new SloTable(evaluation, limits, needs);
             output.accept('\n' + OutputFormat.TEXT.renderForConsole(table, true));
             return ExitStatus.of(table.verdict());
         } catch (final ResultsException e) {

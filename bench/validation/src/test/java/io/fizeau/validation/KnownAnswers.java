@@ -122,6 +122,6 @@ abstract class KnownAnswers {
     static BenchmarkFixture newFixture(final String service) {
         return new BenchmarkFixture(new TrialSettings(
                         TCP, SendMode.EACH, MESSAGE_BYTES, TrialSettings.PROCESS, CpuPlacement.AUTO, CpuPlacement.AUTO)
-                .withServiceTime(service));
+                .withHandler(service, 0));
     }
 }

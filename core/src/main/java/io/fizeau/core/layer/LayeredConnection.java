@@ -75,6 +75,11 @@ public abstract class LayeredConnection implements Connection, ConnectionHandler
     }
 
     @Override
+    public final Runnable deferResponse() {
+        return underlying().deferResponse();
+    }
+
+    @Override
     public SendStatus flush() {
         return underlying().flush();
     }

@@ -102,6 +102,11 @@ public interface TransformLayer extends Layer {
         }
 
         @Override
+        public void wakeUp() {
+            underlyingNode.wakeUp();
+        }
+
+        @Override
         public void close() {
             underlyingNode.close();
         }

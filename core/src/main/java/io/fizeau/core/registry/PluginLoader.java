@@ -311,6 +311,11 @@ public final class PluginLoader extends URLClassLoader {
         }
 
         @Override
+        public void wakeUp() {
+            node.wakeUp();
+        }
+
+        @Override
         public void close() {
             node.close();
         }

@@ -1,5 +1,7 @@
 package io.fizeau.core.transport;
 
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.agrona.DirectBuffer;
 
 /**
@@ -15,4 +17,9 @@ public interface ConcurrentHandler extends ConnectionHandler {
      * @param buffer contains the message. It is read-only and valid only until this method returns.
      */
     void process(Connection connection, DirectBuffer buffer, int offset, int length);
+
+    /** Returns the threads on which such a transport must run the requests; empty, the default, for the library's own pool. */
+    default Optional<Executor> executor() {
+        return Optional.empty();
+    }
 }

@@ -89,6 +89,13 @@ public interface Node extends AutoCloseable {
     int poll(int limit);
 
     /**
+     * Makes the {@link #poll} that blocks now, or else the next one, return at once. Thread-safe.
+     *
+     * @implSpec The default does nothing, which is right for a node whose polls never block.
+     */
+    default void wakeUp() {}
+
+    /**
      * Closes all listeners and connections, and wakes any thread that is blocked on them. The handlers receive
      * {@link CloseReason#LOCAL}. When this method returns, all of the node's threads, files, ports and shared memory
      * have been released. Idempotent and thread-safe.

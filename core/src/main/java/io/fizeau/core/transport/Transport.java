@@ -147,6 +147,16 @@ public interface Transport {
     }
 
     /**
+     * Returns whether the library runs each request on an executor of its user's choice, with the settings of {@link
+     * #forBlockingHandler}. It then gets {@link ConcurrentHandler#executor()}. The default is false.
+     *
+     * @param settings values for {@link #options()} and the common options.
+     */
+    default boolean takesExecutor(final Settings settings) {
+        return false;
+    }
+
+    /**
      * Returns the most bytes that a connection can have in flight, so that a result can tell when this window limits the rate.
      * Derive a fixed window from the {@link PathCapacity}. The default is 0, for a window that is unknown or that the
      * kernel manages.

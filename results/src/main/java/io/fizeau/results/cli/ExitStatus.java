@@ -57,7 +57,14 @@ public final class ExitStatus {
             output.accept("Exit status " + FAILED + ": " + failure.get() + '.');
             return FAILED;
         }
-        if (run.manifest().complete() && run.manifest().sweep().isPresent() && !isValid(run)) {
+        final boolean isCompleteSweep =
+                run.manifest().complete() && run.manifest().sweep().isPresent();
+        final Optional<SloVerdict> decision =
+                isCompleteSweep ? SweepTable.of(run).verdict() : Optional.empty();
+        if (decision.isPresent()) {
+            return of(decision.get());
+        }
+        if (isCompleteSweep && !isValid(run)) {
             output.accept("Exit status " + INVALID + ": a transport has no valid rate.");
             return INVALID;
         }
@@ -106,7 +113,9 @@ public final class ExitStatus {
                             : "a transport or protocol violated its guarantees");
         }
         if (manifest.sweep().isPresent()) {
-            return manifest.sweep().get().brackets().stream().anyMatch(bracket -> bracket.sustainedPerSecond() == 0)
+            return manifest.sweep().get().requiredPerSecond().isEmpty()
+                            && manifest.sweep().get().brackets().stream()
+                                    .anyMatch(bracket -> bracket.sustainedPerSecond() == 0)
                     ? Optional.of("a transport sustained no rate")
                     : Optional.empty();
         }

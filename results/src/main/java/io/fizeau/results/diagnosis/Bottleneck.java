@@ -22,6 +22,9 @@ public enum Bottleneck {
     RECEIVER("receiver", "make it consume faster, or send to it more slowly"),
     /** The time for which the receiver's handler blocks its thread. */
     BLOCKED_RECEIVER("blocked receiver", "shorten the handler's wait, or give the connections more threads"),
+    /** The requests wait for a thread of the server's worker pool. */
+    WORKER_POOL("worker pool", "raise --workers, or shorten the service time"),
+
     /** An HTTP server's work, or its waiting. */
     SERVER("server", "profile the server"),
     /** Fizeau's HTTP client, so the server can do more. */

@@ -49,6 +49,9 @@ final class CommonRules {
     /** The utilisation from which most random arrivals find a thread occupied. */
     private static final double QUEUEING_UTILIZATION = 0.5;
 
+    /** A pool whose mean queueing time is this fraction of p50 lets many requests wait. */
+    private static final double QUEUED_LATENCY_FRACTION = 0.25;
+
     /** A thread that shares its CPU with another busy one waits for half of the time. */
     private static final double LONG_RUN_QUEUE = 0.3;
 
@@ -86,6 +89,36 @@ final class CommonRules {
     private static Diagnosis throttling(final Evidence row) {
         return new Diagnosis(
                 Bottleneck.CPU_QUOTA, "the cgroup is throttled in " + row.text(Counter.THROTTLED) + " of its periods");
+    }
+
+    /** Tells a worker pool from the event loop: its threads are seldom free, or the wait for one makes much of the latency. */
+    static Optional<Diagnosis> workerPool(final Evidence row) {
+        final double busy = row.get(Counter.WORKERS_BUSY);
+        final double waitNs = row.get(Counter.WORKER_WAIT);
+        final boolean hasQueue = row.load() == Load.SUSTAINED
+                && waitNs
+                        >= Math.max(LatencyRules.MAX_UNEXPLAINED_NS, QUEUED_LATENCY_FRACTION * row.get(MEDIAN_LATENCY))
+                && row.sum(SERVER_BUSY) < busy;
+        final String text = "the " + Math.round(row.get(Counter.WORKERS)) + " workers are "
+                + row.text(Counter.WORKERS_BUSY) + " busy";
+        final boolean isStarved = row.get(Counter.WORKERS_STARVED) >= LONG_RUN_QUEUE * busy;
+        return Diagnosis.when(
+                row.load() != Load.CLOSED_LOOP && (busy >= SATURATED || hasQueue),
+                isStarved ? Bottleneck.CPU_SHORTAGE : Bottleneck.WORKER_POOL,
+                text
+                        + (isStarved
+                                ? ", and wait for a CPU for " + row.text(Counter.WORKERS_STARVED) + " of the time"
+                                : ", a request waits " + row.text(Counter.WORKER_WAIT)
+                                        + " for one, and the event loop is " + row.text(SERVER_BUSY) + " busy"));
+    }
+
+    /** Applies if a worker's time for a message dominates the latency. No counter of the event loop has that time. */
+    static Optional<Diagnosis> workerTime(final Evidence row) {
+        final double timeNs = row.get(Counter.WORKERS_BUSY) * row.get(Counter.WORKERS) * row.get(MESSAGE_INTERVAL);
+        return Diagnosis.when(
+                row.load() != Load.SATURATING && timeNs >= DOMINANT_LATENCY_FRACTION * row.get(MEDIAN_LATENCY),
+                Bottleneck.RECEIVER,
+                "a worker takes " + NumberFormats.duration(timeNs) + " per message");
     }
 
     /** A blocked handler uses no CPU, so no other counter shows it. It is the limit by its own wait, or by the queue behind it. */

@@ -189,6 +189,13 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         return busy >= CommonRules.MAX_IDLE_BUSY_FRACTION;
     }
 
+    /** Returns whether this diagnosis of a user's server fits a wait for a delayed ACK, which no profile would show. */
+    public boolean mayBeDelayedAck(final Row row) {
+        return WorkloadLabel.isRequest(row.key().params())
+                && (bottleneck == Bottleneck.SERVER || bottleneck == Bottleneck.UNKNOWN)
+                && ofMedian(row).filter(RequestRules::mayWaitForAck).isPresent();
+    }
+
     /** Returns what a user can do about this diagnosis of a row, if no setting relieves it. */
     public String nextStep(final Row row, final boolean hasProfile) {
         if (!WorkloadLabel.isRequest(row.key().params())) {
@@ -200,6 +207,9 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
                             ? "see the hot spots in the profile"
                             : "find the hot spots with 'fizeau run --flamegraph'")
                     : bottleneck.nextStep();
+        }
+        if (mayBeDelayedAck(row)) {
+            return "40 ms is typical of Nagle's algorithm with delayed ACKs: set TCP_NODELAY in the server, or write each response at once";
         }
         // An HTTP server has no flame graph, no other protocol and no message size.
         return switch (bottleneck) {
@@ -216,7 +226,9 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
         if (evidence.get(Counter.CLIENT_WINDOW) > 0) {
             return RateRules.clientWindow(evidence);
         }
-        final Optional<Diagnosis> handler = CommonRules.blockedHandler(evidence);
+        final Optional<Diagnosis> handler = CommonRules.workerPool(evidence)
+                .or(() -> CommonRules.blockedHandler(evidence))
+                .or(() -> CommonRules.workerTime(evidence));
         if (handler.isPresent()) {
             return handler.get();
         }

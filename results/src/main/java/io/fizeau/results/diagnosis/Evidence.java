@@ -2,6 +2,7 @@ package io.fizeau.results.diagnosis;
 
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.metric.CoreToCoreSample;
+import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.metric.Saturation;
 import io.fizeau.results.run.Row;
@@ -45,6 +46,9 @@ record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
         counters.compute(
                 Counter.RETRANSMISSIONS,
                 (counter, value) -> value == null || value.isNaN() ? counters.get(Counter.ANSWERED_NAKS) : value);
+        if (counters.getOrDefault(Counter.ADDED_DELAY, Double.NaN) > 0) {
+            counters.put(Counter.LARGE_MESSAGE_LATENCY, RowMetrics.largeMessageLatencyNs(row));
+        }
         final Load load = load(row, suite);
         counters.put(
                 Counter.CORE_TO_CORE,
@@ -67,6 +71,15 @@ record Evidence(Load load, TailLatency tail, Map<Counter, Double> counters) {
     /** Returns a value, or NaN if it is missing. Every comparison with NaN is false, so a rule that needs it does not apply. */
     double get(final Counter counter) {
         return counters.getOrDefault(counter, Double.NaN);
+    }
+
+    /** Returns the counters of the link. */
+    LinkLoad linkLoad() {
+        return new LinkLoad(id -> Stream.of(Counter.values())
+                .filter(counter -> counter.metric().id().equals(id))
+                .mapToDouble(this::get)
+                .findFirst()
+                .orElse(Double.NaN));
     }
 
     /** Returns the sum of those values that are present. */

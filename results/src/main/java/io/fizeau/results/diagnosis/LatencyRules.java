@@ -15,7 +15,6 @@ import static io.fizeau.results.diagnosis.Counter.WAKE_UPS;
 import static io.fizeau.results.diagnosis.Counter.WIRE_BYTES;
 
 import io.fizeau.results.document.NumberFormats;
-import io.fizeau.results.metric.LinkLoad;
 import io.fizeau.results.suite.Metrics;
 import java.util.List;
 import java.util.Optional;
@@ -147,9 +146,9 @@ final class LatencyRules {
 
     private static Optional<Diagnosis> lateTransfers(final Evidence row) {
         return Diagnosis.when(
-                row.get(Counter.LATE_TRANSFERS) > LinkLoad.MAX_LATE_TRANSFERS,
+                row.linkLoad().distorts(row.get(Counter.LARGE_MESSAGE_LATENCY)),
                 Bottleneck.HARNESS,
-                "the link emulator adds over 10% to the transfer time of most bursts");
+                "the link emulator adds over 10% to the latency of the largest messages");
     }
 
     private static Optional<Diagnosis> linkRate(final Evidence row) {

@@ -54,7 +54,23 @@ final class RequestRules {
     /** A client that must wait for this share of its responses is not the only limit. */
     private static final double FREQUENT_WAKE_UPS = 0.3;
 
+    /** Linux delays an ACK by 40 ms, and its timer may add a tick or two. */
+    private static final double MIN_DELAYED_ACK_NS = 39e6;
+
+    private static final double MAX_DELAYED_ACK_NS = 52e6;
+
+    /** A server that has a CPU for less of a latency mostly waits. */
+    private static final double IDLE_SERVER_FRACTION = 0.25;
+
     private RequestRules() {}
+
+    /** Returns whether the server's part of a latency is that of a delayed ACK, and nothing shows that it computes meanwhile. */
+    static boolean mayWaitForAck(final Evidence row) {
+        final double waitNs = row.get(MEDIAN_LATENCY) - row.sum(RTT);
+        return waitNs >= MIN_DELAYED_ACK_NS
+                && waitNs <= MAX_DELAYED_ACK_NS + row.sum(RTT)
+                && !(row.get(PROCESS_CPU) >= IDLE_SERVER_FRACTION * waitNs);
+    }
 
     private static Optional<Diagnosis> coldClient(final Evidence row) {
         return Diagnosis.when(

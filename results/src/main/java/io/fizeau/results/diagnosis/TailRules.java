@@ -76,6 +76,7 @@ final class TailRules {
             case OFFERED_RATE -> excessNs(row) <= LatencyRules.MAX_UNEXPLAINED_NS;
             case CPU_SHORTAGE -> excessNs(row) <= MAX_RUN_QUEUE_WAIT_NS;
             case CONNECTIONS, HARNESS -> fitsQueue;
+            case WORKER_POOL -> fitsQueue || excessNs(row) * row.tail().fraction() <= row.get(Counter.WORKER_WAIT);
             case BLOCKED_RECEIVER -> fitsQueue || excessNs(row) <= maxQueueDelayNs(row, row.get(Counter.HANDLER_WAIT));
             case SENDER, RECEIVER, SYSTEM_CALLS, SERVER, CLIENT ->
                 fitsQueue

@@ -18,6 +18,9 @@ public record Document(
     /** The label of the header lines that contain the summary. */
     public static final String SUMMARY_LABEL = "summary";
 
+    /** The label of a header line that takes the place of the summary. */
+    public static final String DECISION_LABEL = "decision";
+
     /** The default text width, in columns. */
     public static final int NARROW_WIDTH = 100;
 }

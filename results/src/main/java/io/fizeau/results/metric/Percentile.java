@@ -8,6 +8,7 @@ import io.fizeau.results.run.Samples;
 import io.fizeau.results.run.Slices;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SizeClass;
+import io.fizeau.results.suite.StepMetrics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -158,8 +159,11 @@ public record Percentile(String latencyName, String percentileName) implements F
     }
 
     private boolean isMessageLatency() {
-        return List.of(CLOSED_LOOP, RESPONSE, SERVICE).contains(latencyName)
-                || SizeClass.ofMetric(latencyName).isPresent();
+        return List.of(CLOSED_LOOP, RESPONSE, SERVICE).contains(latencyName) || isPartOfResponses();
+    }
+
+    private boolean isPartOfResponses() {
+        return SizeClass.ofMetric(latencyName).isPresent() || latencyName.startsWith(StepMetrics.ID_PREFIX);
     }
 
     private double scheduleLagNs(final List<ForkResult> forks) {
@@ -195,11 +199,10 @@ public record Percentile(String latencyName, String percentileName) implements F
 
     @Override
     public boolean isCensored(final ForkResult fork) {
-        final Optional<SizeClass> sizeClass = SizeClass.ofMetric(latencyName);
-        if (sizeClass.isPresent()) {
+        if (isPartOfResponses()) {
             // Missing messages have the highest ranks.
-            return ForkMetrics.count(fork, sizeClass.get().missing().id())
-                            > ForkMetrics.count(fork, sizeClass.get().messages().id()) * (100 - percent()) / 100
+            return ForkMetrics.count(fork, label("missing"))
+                            > ForkMetrics.count(fork, label("messages")) * (100 - percent()) / 100
                     || Saturation.isLatencyUnbounded(fork);
         }
         final boolean isFromIntendedTime = latencyName.equals(RESPONSE) || latencyName.equals(Metrics.RECEIVER);

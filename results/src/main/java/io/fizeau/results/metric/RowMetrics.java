@@ -9,6 +9,7 @@ import io.fizeau.results.suite.Metric;
 import io.fizeau.results.suite.MetricDirection;
 import io.fizeau.results.suite.MetricKind;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.suite.SizeClass;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -144,6 +145,17 @@ public final class RowMetrics {
     /** Returns the value that tables report for a row: the metric, aggregated over all its successful forks. */
     public static MetricValue value(final Row row, final Metric metric) {
         return MetricValue.of(read(row, metric), row.successfulForks());
+    }
+
+    /** Returns the median latency of a row's largest size class, or else of all its messages. */
+    public static double largeMessageLatencyNs(final Row row) {
+        return List.of(SizeClass.values()).reversed().stream()
+                .filter(sizeClass -> results(row)
+                        .anyMatch(result -> result.secondary(sizeClass.id()).isPresent()))
+                .findFirst()
+                .map(sizeClass -> value(row, sizeClass.percentile("p50")))
+                .orElseGet(() -> value(row, Metrics.P50))
+                .value();
     }
 
     private static Stream<RowMetric> filterWithValues(final Row row, final Stream<Metric> metrics) {

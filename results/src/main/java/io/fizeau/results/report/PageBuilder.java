@@ -141,16 +141,16 @@ final class PageBuilder {
 
     /** Adds the summary of a document. */
     void summary(final Document document) {
-        document.header().stream()
-                .filter(line -> line.label().equals(Document.SUMMARY_LABEL))
-                .forEach(line -> paragraph(line.text()));
+        document.header().stream().filter(PageBuilder::isSummary).forEach(line -> paragraph(line.text()));
+    }
+
+    private static boolean isSummary(final LabeledText line) {
+        return List.of(Document.SUMMARY_LABEL, Document.DECISION_LABEL).contains(line.label());
     }
 
     /** Adds a document, without its title and summary. */
     void document(final Document document) {
-        definitions(document.header().stream()
-                .filter(line -> !line.label().equals(Document.SUMMARY_LABEL))
-                .toList());
+        definitions(document.header().stream().filter(line -> !isSummary(line)).toList());
         for (final DocumentTable table : document.tables()) {
             if (!table.title().isEmpty()) {
                 subtitle(table.title());

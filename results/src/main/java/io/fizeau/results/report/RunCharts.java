@@ -31,6 +31,7 @@ public final class RunCharts {
             summary.add(new ChartSection(
                     "ratios", "Forks and ratios", RatioCharts.INTRODUCTION, ofSuites(evaluation, palette)));
         }
+        summary.add(ChartSection.of("steps", "Surges", StepCharts.of(evaluation, palette)));
         summary.add(ChartSection.of("load", "Load", LoadCharts.of(evaluation, palette)));
 
         final CurveCharts curves = new CurveCharts();

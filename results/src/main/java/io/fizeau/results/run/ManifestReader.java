@@ -247,6 +247,11 @@ final class ManifestReader {
                 .toList();
         return Optional.of(new SweepResult(
                 texts(node.path("slo")),
+                texts(node.path("needs")),
+                node.path("requiredPerSecond")
+                        .valueStream()
+                        .map(JsonFile::number)
+                        .toList(),
                 number(node, "fromPerSecond"),
                 number(node, "precision"),
                 integer(node, "repeats", 0),

@@ -2,6 +2,7 @@ package io.fizeau.results.run;
 
 import io.fizeau.results.migration.RunMigration;
 import io.fizeau.results.suite.SizeClass;
+import io.fizeau.results.suite.StepMetrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -218,8 +219,9 @@ public final class RecordedLatencies {
     }
 
     private HistogramLog read(final String latencyName, final RunFile file) {
-        // An iteration without messages of a size class has no interval.
-        final boolean isSparse = latencyName.startsWith(SizeClass.ID_PREFIX);
+        // An iteration without messages of a size class or a step has no interval.
+        final boolean isSparse =
+                latencyName.startsWith(SizeClass.ID_PREFIX) || latencyName.startsWith(StepMetrics.ID_PREFIX);
         try {
             final HistogramLog log = HistogramLog.read(file, benchmark, isSparse ? 0 : intervalCount);
             file.budget().reserve(log.heapBytes());

@@ -62,6 +62,11 @@ public record RowKey(String benchmark, Map<String, String> params) {
         return NumberParser.count(param(name));
     }
 
+    /** Returns the offered rate, or its mean if it has steps; NaN if the row has none. */
+    public double ratePerSecond() {
+        return OfferedRate.parse(param("rate")).map(OfferedRate::meanPerSecond).orElse(Double.NaN);
+    }
+
     /** Returns the size of all requests and responses in bytes, or NaN if the row has none or several. */
     public double messageBytes() {
         return WorkloadLabel.hasWorkload(params) ? Double.NaN : number(WorkloadLabel.MESSAGE_BYTES);
@@ -85,7 +90,7 @@ public record RowKey(String benchmark, Map<String, String> params) {
                 .with("benchmark", simpleName())
                 .with("transport", transport())
                 .with("message_bytes", messageBytes())
-                .with("rate", number("rate"))
+                .with("rate", ratePerSecond())
                 .with("impair", param("impair"))
                 .with("params", params)
                 .with("benchmark_full", benchmark);

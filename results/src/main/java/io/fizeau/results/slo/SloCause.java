@@ -4,6 +4,9 @@ package io.fizeau.results.slo;
 public enum SloCause {
     /** Nothing, or something that says nothing about other rates or times. */
     OTHER,
+    /** The transport lacks a required guarantee. */
+    GUARANTEE,
+
     /** The rate is beyond the capacity of the transport or the server. */
     SATURATION,
     /** The rate is beyond the capacity of the link emulator. */

@@ -16,8 +16,10 @@ import io.fizeau.results.run.ForkFinding;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.ManifestTransport;
 import io.fizeau.results.run.Row;
+import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.suite.Metrics;
+import io.fizeau.results.validity.Validity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,28 +46,43 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
             final ScenarioMember member,
             final List<SloLimit> limits,
             final List<String> needs) {
-        // A row whose transport is not in the manifest is invalid.
-        final List<String> missingGuarantees = new ArrayList<>(needs);
-        missingGuarantees.removeAll(evaluation
-                .run()
-                .transport(member.key())
-                .map(ManifestTransport::guarantees)
-                .orElse(needs));
-        if (!missingGuarantees.isEmpty()) {
-            return fails("does not guarantee " + String.join(", ", missingGuarantees));
+        return of(evaluation.run(), member.row(), evaluation.validity(member), limits, needs);
+    }
+
+    /** Checks the forks of a sweep at one rate in the same way. */
+    public static SloCheck of(final Run run, final Row row, final List<SloLimit> limits, final List<String> needs) {
+        return of(run, row, Validity.of(run, row), limits, needs);
+    }
+
+    private static SloCheck of(
+            final Run run,
+            final Row row,
+            final Validity validity,
+            final List<SloLimit> limits,
+            final List<String> needs) {
+        final Optional<SloCheck> lack = ofGuarantees(run, row.key(), needs);
+        if (lack.isPresent()) {
+            return lack.get();
         }
-        if (evaluation.run().manifest().lacksRounds()) {
+        if (run.manifest().lacksRounds()) {
             return undecided("the run is incomplete", SloCause.OTHER);
         }
-        final SloCheck check = member.row().forks().size() < 2
+        final SloCheck check = row.forks().size() < 2
                 ? undecided("fewer than two forks", SloCause.SHORT_MEASUREMENT)
-                : provisional(evaluation.run(), member.row(), limits);
-        return evaluation
-                .validity(member)
-                .ofVerdict(check.hasFailure())
+                : provisional(run, row, limits);
+        return validity.ofVerdict(check.hasFailure())
                 .firstReason()
                 .map(finding -> undecided("invalid: " + finding.label(), SloCause.OTHER))
                 .orElse(check);
+    }
+
+    /** Returns the failure of a row whose transport lacks a required guarantee. One that is not in the manifest is invalid instead. */
+    public static Optional<SloCheck> ofGuarantees(final Run run, final RowKey key, final List<String> needs) {
+        final List<String> missing = new ArrayList<>(needs);
+        missing.removeAll(run.transport(key).map(ManifestTransport::guarantees).orElse(needs));
+        return Optional.of(new SloCheck(
+                        SloVerdict.FAILS, "does not guarantee " + String.join(", ", missing), SloCause.GUARANTEE))
+                .filter(_ -> !missing.isEmpty());
     }
 
     /**

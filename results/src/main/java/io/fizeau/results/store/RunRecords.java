@@ -209,7 +209,7 @@ final class RunRecords {
                 textOrNull(key.transport()),
                 textOrNull(row.waitStrategy()),
                 roundedOrNull(key.messageBytes()),
-                finiteOrNull(key.number("rate")),
+                finiteOrNull(key.ratePerSecond()),
                 textOrNull(key.param("impair")),
                 key.params(),
                 successfulForkCount,
@@ -248,7 +248,7 @@ final class RunRecords {
         validity.findings().forEach(finding -> addFinding(rowIndex, row, finding));
         for (final RowMetric rowMetric : RowMetrics.of(row)) {
             // The bins of an event's timeline are a chart, and would outnumber all other metrics.
-            if (EventTimeline.offsetNs(rowMetric.id()).isEmpty()) {
+            if (!EventTimeline.isPoint(rowMetric.id())) {
                 addMetric(rowIndex, row, evaluation.value(member, rowMetric.metric()), validity.isValid());
             }
             for (final ForkResult fork : row.successfulForks()) {
@@ -402,7 +402,7 @@ final class RunRecords {
         fields.add(textOrNull(key.variant()));
         fields.add(textOrNull(key.transport()));
         fields.add(roundedOrNull(key.messageBytes()));
-        fields.add(finiteOrNull(key.number("rate")));
+        fields.add(finiteOrNull(key.ratePerSecond()));
         fields.add(textOrNull(key.param("impair")));
         fields.addAll(Arrays.asList(values));
         sink.add(table, fields.toArray());

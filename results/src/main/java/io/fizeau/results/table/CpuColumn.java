@@ -83,7 +83,8 @@ final class CpuColumn {
         return cpuShare - busyFraction > Math.max(busyFraction, MIN_IDLE_SHARE);
     }
 
-    private static MetricValue share(final Row row, final Metric cpuTime) {
+    /** Returns a CPU time per message as the CPUs that it keeps busy. */
+    static MetricValue share(final Row row, final Metric cpuTime) {
         final RowMetric cpuNs = RowMetrics.read(row, cpuTime);
         final RowMetric intervalNs = RowMetrics.read(row, Counter.MESSAGE_INTERVAL.metric());
         return MetricValue.of(

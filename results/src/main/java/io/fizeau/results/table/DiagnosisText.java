@@ -81,7 +81,7 @@ final class DiagnosisText {
         return tables;
     }
 
-    /** Returns the lines of all rows if the run had {@code --why}, and otherwise of those that JVM pauses limit. */
+    /** Returns the lines of all rows if the run had {@code --why}, and otherwise of those that JVM pauses or delayed ACKs limit. */
     static List<LabeledText> abridgedLines(final RunEvaluation evaluation) {
         final boolean isRequested = evaluation.run().files().contains(Intervention.FILE);
         final boolean hasOneScenario = evaluation.scenarios().size() == 1;
@@ -90,7 +90,8 @@ final class DiagnosisText {
                 .filter(member -> isRequested
                         || evaluation
                                 .diagnosis(member.row())
-                                .filter(diagnosis -> diagnosis.bottleneck().isJvmPause())
+                                .filter(diagnosis ->
+                                        diagnosis.bottleneck().isJvmPause() || diagnosis.mayBeDelayedAck(member.row()))
                                 .isPresent())
                 .flatMap(member -> lines(
                         evaluation,
@@ -123,7 +124,7 @@ final class DiagnosisText {
             final List<Intervention> interventions = evaluation.run().interventions(row.key());
             interventions.forEach(intervention ->
                     lines.add(new LabeledText("  with", intervention.remedy() + ": " + intervention.result())));
-            if (hasNextStep
+            if ((hasNextStep || diagnosis.mayBeDelayedAck(row))
                     && interventions.stream()
                             .noneMatch(intervention -> intervention.outcome() == InterventionOutcome.GAIN)) {
                 lines.add(new LabeledText(

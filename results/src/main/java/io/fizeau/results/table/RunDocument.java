@@ -94,6 +94,7 @@ final class RunDocument {
             tables.add(table.table(Document.NARROW_WIDTH));
             tables.addAll(table.furtherTables());
         }
+        StepTable.of(evaluation).ifPresent(tables::add);
         sizeClasses().ifPresent(tables::add);
         final ProfileTables profileTables = new ProfileTables(evaluation, false);
         final List<LabeledText> notes = new ArrayList<>(totals());
@@ -155,6 +156,7 @@ final class RunDocument {
                                 .anyMatch(metric -> !metric.equals(Metrics.JVM_ALLOCATION)))) {
             tables.addAll(new ScoreTables(evaluation, isFull, this::validity).tables());
         }
+        StepTable.of(evaluation).ifPresent(tables::add);
         sizeClasses().ifPresent(tables::add);
         tables.addAll(DiagnosisText.costTables(evaluation));
         testedComparisons().ifPresent(tables::add);

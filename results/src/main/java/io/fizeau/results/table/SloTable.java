@@ -116,7 +116,7 @@ public final class SloTable implements CommandOutput {
         final boolean hasTable =
                 !isAbridged || rowsByScenario.size() + allRows().count() <= MAX_ABRIDGED_LINES;
         final List<LabeledText> header = new ArrayList<>();
-        header.add(new LabeledText("required", requirements()));
+        header.add(new LabeledText("required", requirements(limits, needs)));
         LabeledText.of(Document.SUMMARY_LABEL, summary(!hasTable)).forEach(header::add);
         return new Document(
                 Document.NARROW_WIDTH,
@@ -127,7 +127,7 @@ public final class SloTable implements CommandOutput {
                 footer(hasTable));
     }
 
-    private String requirements() {
+    static String requirements(final List<SloLimit> limits, final List<String> needs) {
         final List<String> parts = new ArrayList<>();
         limits.forEach(limit -> parts.add(limit.name() + " <= " + NumberFormats.duration((double) limit.limitNs())));
         parts.addAll(needs);

@@ -178,8 +178,7 @@ final class SuiteTable {
         final List<SuiteColumn> linkColumns = linkColumns(scenarios, isFull);
         declaredColumns.addAll(linkColumns);
         if (!isFull
-                && !showsLosses
-                && linkColumns.isEmpty()
+                && (showsTail(suite) || linkColumns.isEmpty())
                 && suite.columns().stream().noneMatch(SuiteColumn::abridged)) {
             declaredColumns.add(SuiteColumn.CPU);
         }

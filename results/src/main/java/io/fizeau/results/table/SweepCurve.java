@@ -10,6 +10,7 @@ import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.Metric;
+import io.fizeau.results.validity.FindingKind;
 import io.fizeau.results.validity.Validity;
 import java.util.Comparator;
 import java.util.List;
@@ -123,6 +124,20 @@ public record SweepCurve(
                 .map(diagnosis -> diagnosis.bottleneck() == Bottleneck.OFFERED_RATE
                         ? new Diagnosis(Bottleneck.UNKNOWN, "the rate failed before anything was saturated")
                         : diagnosis);
+    }
+
+    /** Returns what ends the highest rate. That is the harness also if it made a higher rate miss or invalid. */
+    Optional<Bottleneck> bottleneck(final Run run) {
+        final boolean hasSlowEmulator = points.stream()
+                .filter(point -> point.ratePerSecond() > maxSustainedPerSecond()
+                        && point.ratePerSecond() <= bracket().sustainedPerSecond())
+                .anyMatch(point -> point.validity()
+                        .firstReason()
+                        .filter(reason -> reason.kind().equals(FindingKind.LINK_EMULATOR_LIMITED))
+                        .isPresent());
+        return bracket().generatorLimited() || hasSlowEmulator
+                ? Optional.of(Bottleneck.HARNESS)
+                : diagnosis(run).map(Diagnosis::bottleneck);
     }
 
     /** Returns the parameters that identify the curve of a row. */

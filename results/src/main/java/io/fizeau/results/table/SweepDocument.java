@@ -16,6 +16,7 @@ import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.slo.SloCheck;
+import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.suite.SuiteColumn;
 import io.fizeau.results.suite.SuiteDescriptor;
@@ -30,22 +31,27 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text form of a sweep: a table and the highest sustainable rate for each curve. */
+/** The text form of a sweep: the decisions at the required rates, and a table with the highest sustainable rate for each curve. */
 final class SweepDocument {
     private final Run run;
     private final SweepResult sweep;
     private final List<SweepCurve> curves;
+    private final List<SweepDecision> decisions;
 
     SweepDocument(final Run run, final SweepResult sweep, final List<SweepCurve> curves) {
         this.run = run;
         this.sweep = sweep;
         this.curves = curves;
+        this.decisions = SweepDecision.of(run, sweep, curves);
     }
 
-    /** The abridged form has a heading of one line, and neither the legend nor the derived settings. */
+    /** The abridged form has a heading of one line, and neither the legend nor the derived settings. A decision replaces its curves. */
     Document document(final boolean isAbridged) {
         final RunHeader header = new RunHeader(run);
-        final List<LabeledText> footer = new ArrayList<>(notes().toList());
+        final boolean hasCurves = !isAbridged || decisions.isEmpty();
+        final List<LabeledText> footer =
+                new ArrayList<>(decisions.isEmpty() ? List.of() : List.of(DecisionTable.LEGEND));
+        notes(hasCurves).forEach(footer::add);
         if (isAbridged) {
             LabeledText.of("network", List.of(header.network())).forEach(footer::add);
             footer.add(RunDocument.details(run));
@@ -59,24 +65,39 @@ final class SweepDocument {
                 isAbridged ? header.headline() : title(),
                 Stream.of(
                                 LabeledText.of(
-                                        "limit", isAbridged ? List.of(String.join(", ", sweep.slo())) : List.of()),
-                                summary(),
+                                        "limit",
+                                        isAbridged && hasCurves ? List.of(String.join(", ", sweep.slo())) : List.of()),
+                                decisions.isEmpty() ? summary() : decisionLines(),
                                 VariantSummary.labels(run.manifest()),
                                 LabeledText.of("variants", VariantSummary.differences(run.manifest())),
                                 isAbridged ? LabeledText.of("path", List.of(header.path())) : header.lines().stream())
                         .flatMap(Function.identity())
                         .toList(),
                 Stream.concat(
-                                curves.stream()
-                                        .map(curve -> new DocumentTable(
-                                                Phrases.joinNonEmpty(
-                                                        ", ", curve.name(), curve.scenario(), curve.waitStrategy()),
-                                                grid(curve),
-                                                results(curve))),
-                                sizeClasses().stream())
+                                decisions.stream()
+                                        .map(decision -> DecisionTable.of(decision, SloLimit.parse(sweep.slo()))),
+                                hasCurves ? curveTables() : Stream.empty())
                         .toList(),
                 List.of(),
                 footer);
+    }
+
+    private Stream<DocumentTable> curveTables() {
+        return Stream.concat(
+                curves.stream()
+                        .map(curve -> new DocumentTable(
+                                Phrases.joinNonEmpty(", ", curve.name(), curve.scenario(), curve.waitStrategy()),
+                                grid(curve),
+                                results(curve))),
+                sizeClasses().stream());
+    }
+
+    private Stream<LabeledText> decisionLines() {
+        final boolean hasScenarios =
+                decisions.size() > sweep.requiredPerSecond().size();
+        return decisions.stream()
+                .map(decision -> new LabeledText(
+                        Document.DECISION_LABEL, (hasScenarios ? decision.scenario() + ": " : "") + decision.text()));
     }
 
     private Stream<LabeledText> summary() {
@@ -88,6 +109,9 @@ final class SweepDocument {
                                 + curve.diagnosis(run)
                                         .map(diagnosis -> ", limited by "
                                                 + diagnosis.bottleneck().label())
+                                        .orElse("")
+                                + SloCheck.ofGuarantees(run, curve.key(), sweep.needs())
+                                        .map(lack -> "; EXCLUDED: it " + lack.reason())
                                         .orElse("")
                                 + (curve.setupValidity().isValid() ? "." : " (INVALID).")));
     }
@@ -270,17 +294,26 @@ final class SweepDocument {
         return NumberFormats.percent(bracket.failedPerSecond() / bracket.sustainedPerSecond() - 1);
     }
 
-    private Stream<LabeledText> notes() {
+    /** Without the curves, only the required rates and the highest one have notes. */
+    private Stream<LabeledText> notes(final boolean hasCurves) {
         final List<NotedRate> subjects = new ArrayList<>();
         for (final SweepCurve curve : curves) {
             subjects.add(new NotedRate(curve, "", curve.setupValidity()));
-            curve.points()
+            curve.points().stream()
+                    .filter(point -> hasCurves
+                            || sweep.requiredPerSecond().contains(point.ratePerSecond())
+                            || point.ratePerSecond() == curve.maxSustainedPerSecond())
                     .forEach(point -> subjects.add(
                             new NotedRate(curve, NumberFormats.rate(point.ratePerSecond()) + "/s", point.validity())));
         }
         return Stream.of(
                         RowNote.rank(subjects, NotedRate::validity).stream()
-                                .map(note -> note.line(SweepDocument::names)),
+                                .map(note -> note.line(rates -> hasCurves
+                                        ? names(rates)
+                                        : rates.stream()
+                                                .map(rate -> rate.curve.name())
+                                                .distinct()
+                                                .collect(Collectors.joining(", ")))),
                         run.manifest().skipped().stream()
                                 .map(skipped -> new LabeledText("skipped", skipped.spec() + ": " + skipped.reason())),
                         LabeledText.of("errors", run.problems()))

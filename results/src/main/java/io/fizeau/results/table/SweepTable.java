@@ -17,14 +17,17 @@ import io.fizeau.results.run.SweepBracket;
 import io.fizeau.results.run.SweepResult;
 import io.fizeau.results.run.Variant;
 import io.fizeau.results.run.WorkloadLabel;
+import io.fizeau.results.slo.SloVerdict;
 import io.fizeau.results.suite.Metrics;
 import io.fizeau.results.validity.Validity;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of a sweep: latency versus offered load, and the maximum sustainable rate.
@@ -51,6 +54,13 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
         return run.manifest().complete()
                 && curves.stream()
                         .allMatch(curve -> curve.setupValidity().isValid() && curve.maxSustainedPerSecond() > 0);
+    }
+
+    /** Returns whether something meets the requirements at every required rate; empty if the user has required none. */
+    public Optional<SloVerdict> verdict() {
+        return SweepDecision.of(run, sweep, curves).stream()
+                .map(SweepDecision::verdict)
+                .reduce((one, other) -> one == SloVerdict.FAILS || other == SloVerdict.MEETS ? one : other);
     }
 
     /** Returns the table of a run; throws {@link java.util.NoSuchElementException} if it is not a sweep. */
@@ -88,6 +98,12 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 .with("complete", run.manifest().complete())
                 .with("incompleteReason", run.manifest().incompleteReason())
                 .with("slo", sweep.slo())
+                .with("needs", sweep.needs())
+                .with(
+                        "decisions",
+                        SweepDecision.of(run, sweep, curves).stream()
+                                .map(SweepDecision::fields)
+                                .toList())
                 .with("precision", sweep.precision())
                 .with("repeats", sweep.repeats())
                 .with("curves", curves.stream().map(this::json).toList());
@@ -172,14 +188,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
 
     private static SweepCurve curve(final Run run, final List<SweepBracket> brackets, final Set<String> varyingParams) {
         final RowKey key = new RowKey("", brackets.get(0).params());
-        final List<Row> rows = run.rows().stream()
-                .filter(row -> SweepCurve.withoutRate(row).equals(key.params()))
-                .map(row -> row.withForks(row.forks().stream()
-                        .filter(fork -> fork.note(Notes.INTERRUPTED).isEmpty())
-                        .toList()))
-                .filter(row -> !row.forks().isEmpty())
-                .sorted(Comparator.comparingDouble(row -> row.key().number(SweepCurve.RATE)))
-                .toList();
+        final List<Row> rows = steps(run, key).toList();
         return new SweepCurve(
                 key,
                 key.variant().isEmpty()
@@ -201,6 +210,17 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 brackets,
                 rows.stream().map(row -> point(run, row)).toList(),
                 Validity.merge(rows.stream().map(row -> Validity.of(run, row))).ofSetup(true));
+    }
+
+    /** Returns the rows of a curve by ascending rate, without the interrupted forks. */
+    static Stream<Row> steps(final Run run, final RowKey curve) {
+        return run.rows().stream()
+                .filter(row -> SweepCurve.withoutRate(row).equals(curve.params()))
+                .map(row -> row.withForks(row.forks().stream()
+                        .filter(fork -> fork.note(Notes.INTERRUPTED).isEmpty())
+                        .toList()))
+                .filter(row -> !row.forks().isEmpty())
+                .sorted(Comparator.comparingDouble(row -> row.key().number(SweepCurve.RATE)));
     }
 
     /** Uses the decisions that the search made and recorded in the notes of each fork. A confirmation overrules the steps. */

@@ -63,8 +63,8 @@ final class LinkRules {
                                 + " rate that this host can forward, such as rate=100mbit")
                 .or(() -> slowEmulator(
                         emulatedForks,
-                        load -> isLatency && load.prolongsTransfers(),
-                        "the link emulator added over 10% to the modelled transfer time in {affected} of {forks:fork}: give the"
+                        load -> isLatency && load.distorts(RowMetrics.largeMessageLatencyNs(row)),
+                        "the link emulator added over 10% to the latency of the largest messages in {affected} of {forks:fork}: give the"
                                 + " impairment a lower rate or a longer delay"))
                 .ifPresent(findings);
 

@@ -48,7 +48,7 @@ final class OpenLoopRules {
                         "saturated",
                         "saturated: the responses did not keep up with the offered rate in {affected} of"
                                 + " {forks:fork}, so the latencies are lower bounds"
-                                + (row.key().params().containsKey("rate") ? "; 'fizeau sweep' finds the limit" : ""),
+                                + (row.key().number("rate") > 0 ? "; 'fizeau sweep' finds the limit" : ""),
                         count,
                         forkCount));
     }

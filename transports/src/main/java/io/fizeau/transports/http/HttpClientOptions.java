@@ -1,6 +1,7 @@
 package io.fizeau.transports.http;
 
 import io.fizeau.core.settings.Option;
+import io.fizeau.core.settings.Settings;
 import java.util.List;
 
 /** The options of the transport {@value #NAME}. It is in the Netty plug-in, and the keys of an experiment set these options. */
@@ -26,8 +27,9 @@ public final class HttpClientOptions {
             .describingServer();
 
     /** The path of the request's content. */
-    public static final Option<String> BODY =
-            Option.text("body", "", "a file with the request body").describingServer();
+    public static final Option<String> BODY = Option.text(
+                    "body", "", "a file with the request body; for gRPC, the serialised message")
+            .describingServer();
 
     /** Status codes or classes, separated by commas. */
     public static final Option<String> EXPECT_STATUS = Option.text(
@@ -61,6 +63,11 @@ public final class HttpClientOptions {
     /** Returns the name of a header, given its key or {@code NAME: VALUE}. */
     public static String headerName(final String text) {
         return text.split(":", 2)[0];
+    }
+
+    /** Returns whether the requests use HTTP/2, as those of gRPC do. */
+    public static boolean isHttp2(final Settings options) {
+        return options.get(HTTP2) || HttpUrl.parse(options.get(URL)).isGrpc();
     }
 
     /** Returns the request method, given the values of {@link #METHOD} and {@link #BODY}. */

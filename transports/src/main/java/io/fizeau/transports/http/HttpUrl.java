@@ -13,16 +13,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The URL of an HTTP server. That of a managed server has the placeholders of its command, so it is not a {@link java.net.URI}. Immutable.
+ * The URL of an HTTP server, or of a unary gRPC method. That of a managed server has the placeholders of its command, so it is not a {@link java.net.URI}. Immutable.
  *
  * @param userInfo the percent-encoded credentials; empty if there are none.
  * @param host a name, an IP address (IPv6 in brackets), or {@code {host}}.
  * @param port a number, {@code {port}}, or empty for the scheme's default.
  * @param target the path and the query.
  */
-public record HttpUrl(boolean isSecure, String userInfo, String host, String port, String target) {
+public record HttpUrl(boolean isGrpc, boolean isSecure, String userInfo, String host, String port, String target) {
     private static final Pattern SYNTAX = Pattern.compile(
-            "(?i:http(?<tls>s)?)://(?:(?<user>[^/?#]*)@)?(?<host>\\[[\\p{XDigit}:.]+]|[\\w.-]+|\\{host})"
+            "(?i:(?:http|(?<grpc>grpc))(?<tls>s)?)://(?:(?<user>[^/?#]*)@)?(?<host>\\[[\\p{XDigit}:.]+]|[\\w.-]+|\\{host})"
                     + "(?::(?<port>\\d{1,5}|\\{port}))?(?<target>[/?][\\p{Graph}&&[^#]]*)?(?:#.*)?");
 
     /**
@@ -33,16 +33,23 @@ public record HttpUrl(boolean isSecure, String userInfo, String host, String por
     public static HttpUrl parse(final String text) {
         final Matcher url = SYNTAX.matcher(text);
         if (!url.matches()) {
-            throw TransportException.badRequest("the URL '" + text.replaceFirst("(?s)^(\\w+://)?.*@", "$1")
-                    + "' must have the form http[s]://HOST[:PORT]/PATH, in ASCII and without spaces");
+            throw TransportException.badRequest(
+                    "the URL '" + text.replaceFirst("(?s)^(\\w+://)?.*@", "$1")
+                            + "' must have the form http[s]://HOST[:PORT]/PATH or grpc[s]://HOST:PORT/SERVICE/METHOD, in ASCII and without spaces");
         }
         final UnaryOperator<String> group = name -> Objects.requireNonNullElse(url.group(name), "");
         return new HttpUrl(
+                url.group("grpc") != null,
                 url.group("tls") != null,
                 group.apply("user"),
                 group.apply("host"),
                 group.apply("port"),
                 group.apply("target").replaceFirst("^/?", "/"));
+    }
+
+    /** Returns the scheme, in lower case. */
+    public String scheme() {
+        return (isGrpc ? "grpc" : "http") + (isSecure ? "s" : "");
     }
 
     /** Returns whether the port is that of a managed process. */
@@ -54,6 +61,7 @@ public record HttpUrl(boolean isSecure, String userInfo, String host, String por
     public HttpUrl at(final HostPort address) {
         final String addressHost = address.text().substring(0, address.text().lastIndexOf(':'));
         return new HttpUrl(
+                isGrpc,
                 isSecure,
                 userInfo,
                 host.replace(ManagedProcess.HOST, addressHost),
@@ -86,6 +94,6 @@ public record HttpUrl(boolean isSecure, String userInfo, String host, String por
     /** Returns the URL without its credentials. */
     @Override
     public String toString() {
-        return (isSecure ? "https://" : "http://") + authority() + target;
+        return scheme() + "://" + authority() + target;
     }
 }

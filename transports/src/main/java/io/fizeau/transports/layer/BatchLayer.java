@@ -153,6 +153,11 @@ public final class BatchLayer extends NamedLayer {
             return Math.max(workCount, deliveredCount);
         }
 
+        @Override
+        public void wakeUp() {
+            delegate.wakeUp();
+        }
+
         /** Schedules a connection that has a pending batch. */
         void schedule(final BatchConnection connection) {
             synchronized (lock) {

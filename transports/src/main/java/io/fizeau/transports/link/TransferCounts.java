@@ -17,6 +17,17 @@ public final class TransferCounts {
     private final long[] bytes = new long[CLASSES];
     private final long[] lateBytes = new long[CLASSES];
 
+    /** For the late bytes, the sum of the logarithm of the added time. A geometric mean hardly feels a host stall. */
+    private final long[] logDelaySums = new long[CLASSES];
+
+    /**
+     * What a relay has done to the bursts from some size on.
+     *
+     * @param fraction the part of their bytes that was late.
+     * @param delayNs the geometric mean of the time that it added to those; NaN if there are none.
+     */
+    public record Lateness(double fraction, double delayNs) {}
+
     /** Parses a {@link #text}. */
     public static TransferCounts parse(final String text) {
         final TransferCounts counts = new TransferCounts();
@@ -26,40 +37,47 @@ public final class TransferCounts {
                     .toArray();
             counts.bytes[(int) fields[0]] = fields[1];
             counts.lateBytes[(int) fields[0]] = fields[2];
+            counts.logDelaySums[(int) fields[0]] = fields[3];
         }
         return counts;
     }
 
-    /** Counts a burst of zero or more bytes. */
-    public void add(final long burstBytes, final boolean isLate) {
+    /** Counts a burst of zero or more bytes, which is late if the relay has added more than a tolerance to its time. */
+    public void add(final long burstBytes, final long addedNs, final double toleranceNs) {
         bytes[classOf(burstBytes)] += burstBytes;
-        lateBytes[classOf(burstBytes)] += isLate ? burstBytes : 0;
+        if (addedNs > toleranceNs) {
+            lateBytes[classOf(burstBytes)] += burstBytes;
+            logDelaySums[classOf(burstBytes)] += Math.round(burstBytes * Math.log((double) addedNs));
+        }
     }
 
     /**
-     * Returns the fraction of the bytes that were late since an earlier state; NaN without any bytes. Rare large messages determine
-     * the tail, so this is the worst fraction among the bursts from any size on, up to half of the largest message.
+     * Returns the lateness since an earlier state; its fraction is NaN without any bytes. Rare large messages determine the tail, so this is
+     * the worst fraction among the bursts from any size on, up to half of the largest message.
      */
-    public double lateFractionSince(final TransferCounts earlier, final int maxMessageBytes) {
+    public Lateness latenessSince(final TransferCounts earlier, final int maxMessageBytes) {
         long total = 0;
         long late = 0;
-        double worst = 0;
+        long logDelaySum = 0;
+        Lateness worst = new Lateness(0, Double.NaN);
         for (int i = CLASSES - 1; i >= 0; i--) {
             total += bytes[i] - earlier.bytes[i];
             late += lateBytes[i] - earlier.lateBytes[i];
-            if (i <= classOf(maxMessageBytes / 2)) {
-                worst = Math.max(
-                        worst, (double) late / Math.max(total, Math.max(1L, (long) MIN_MESSAGES * maxMessageBytes)));
+            logDelaySum += logDelaySums[i] - earlier.logDelaySums[i];
+            final double fraction =
+                    (double) late / Math.max(total, Math.max(1L, (long) MIN_MESSAGES * maxMessageBytes));
+            if (i <= classOf(maxMessageBytes / 2) && fraction > worst.fraction) {
+                worst = new Lateness(fraction, Math.exp((double) logDelaySum / late));
             }
         }
-        return total == 0 ? Double.NaN : worst;
+        return total == 0 ? new Lateness(Double.NaN, Double.NaN) : worst;
     }
 
-    /** Returns {@code CLASS:BYTES:LATE_BYTES} for each class that has bytes, separated by commas. */
+    /** Returns {@code CLASS:BYTES:LATE_BYTES:LOG_DELAY_SUM} for each class that has bytes, separated by commas. */
     public String text() {
         return IntStream.range(0, CLASSES)
                 .filter(i -> bytes[i] > 0)
-                .mapToObj(i -> i + ":" + bytes[i] + ':' + lateBytes[i])
+                .mapToObj(i -> i + ":" + bytes[i] + ':' + lateBytes[i] + ':' + logDelaySums[i])
                 .collect(Collectors.joining(","));
     }
 

@@ -93,7 +93,7 @@ final class NioNode implements Node {
         // A node that blocks in select needs no idle strategy.
         return EventLoopNode.start(
                 node,
-                node::wakeup,
+                node::wakeUp,
                 stack.waitStrategy() == NioWaitStrategy.SELECT ? NoOpIdleStrategy.INSTANCE : idleStrategy,
                 context);
     }
@@ -320,7 +320,7 @@ final class NioNode implements Node {
         }
         selectorWaiterCount.incrementAndGet();
         try {
-            wakeup();
+            wakeUp();
             selector.selectNow(ignored -> {});
         } catch (final IOException e) {
             SocketErrors.report(context, "select", e);
@@ -331,7 +331,8 @@ final class NioNode implements Node {
         }
     }
 
-    void wakeup() {
+    @Override
+    public void wakeUp() {
         if (stack.waitStrategy() == NioWaitStrategy.SELECT) {
             selector.wakeup();
         }

@@ -21,7 +21,8 @@ import org.agrona.MutableDirectBuffer;
  *      32      4  target run
  *      36      4  target phase
  *      40      4  request: role (0 echo, 1 sink, 4 publisher, 8 subscriber, 24 lossy, 36 group), plus 2 to verify every byte
- *      44      4  request: max request length of the phase in bytes; response, 8 bytes from 40: the group's ID
+ *      44      4  request: max request length of the phase in bytes; response, 8 bytes from 40: the group's ID,
+ *                 or in an echo phase the responses that the server sent after that of a later request
  *      48      8  request: messages per credit; response: messages received
  *      56      8  request: 1 if paused; response: highest sequence number received, plus 1
  *      64      8  request: max response length, or 0 if all messages have one length;
@@ -43,6 +44,7 @@ public final class ControlFrame {
     private static final int TARGET_PHASE_OFFSET = 36;
     private static final int ROLE_OFFSET = 40;
     private static final int GROUP_ID_OFFSET = 40;
+    private static final int OVERTAKEN_COUNT_OFFSET = 40;
     private static final int MESSAGE_LENGTH_OFFSET = 44;
     private static final int COUNT_OFFSET = 48;
     private static final int NEXT_SEQUENCE_OFFSET = 56;
@@ -139,6 +141,15 @@ public final class ControlFrame {
 
     static void putGroupId(final MutableDirectBuffer buffer, final long groupId) {
         putLong(buffer, GROUP_ID_OFFSET, groupId);
+    }
+
+    static void putOvertakenCount(final MutableDirectBuffer buffer, final long count) {
+        putLong(buffer, OVERTAKEN_COUNT_OFFSET, count);
+    }
+
+    /** Returns how many responses of an echo phase the server's workers finished out of order, from a response. */
+    public static long overtakenCount(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + OVERTAKEN_COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Returns the ID of the group from a response to a {@link ServerRole#GROUP_PUBLISHER}. */

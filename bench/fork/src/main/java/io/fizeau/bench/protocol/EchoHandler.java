@@ -14,8 +14,10 @@ import io.fizeau.core.transport.SendStatus;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -52,6 +54,7 @@ public final class EchoHandler implements ConcurrentHandler {
     private final boolean isControlEnabled;
     private final ServiceTime serviceTime;
     private final boolean hasServiceTime;
+    private final Optional<HandOff> handOff;
     private final List<EchoSession> pendingFlushSessions = new ArrayList<>();
     private volatile long maxServiceNs = Long.MAX_VALUE; // written by the controlling thread
     private volatile boolean hasClosedConnection; // set by any thread
@@ -80,6 +83,16 @@ public final class EchoHandler implements ConcurrentHandler {
      */
     public EchoHandler(
             final boolean shouldFlushInCallback, final ServiceTime serviceTime, final boolean isControlEnabled) {
+        this(shouldFlushInCallback, serviceTime, isControlEnabled, Optional.empty());
+    }
+
+    /** Creates a handler that leaves the service time of each echo, and its response, to a pool if there is one. */
+    public EchoHandler(
+            final boolean shouldFlushInCallback,
+            final ServiceTime serviceTime,
+            final boolean isControlEnabled,
+            final Optional<HandOff> handOff) {
+        this.handOff = handOff;
         this.shouldFlushInCallback = shouldFlushInCallback;
         this.serviceTime = serviceTime;
         this.hasServiceTime = serviceTime.isEnabled();
@@ -207,7 +220,7 @@ public final class EchoHandler implements ConcurrentHandler {
 
     @Override
     public void process(final Connection connection, final DirectBuffer buffer, final int offset, final int length) {
-        if (hasServiceTime && connection.attachment() instanceof EchoSession session) {
+        if ((hasServiceTime || handOff.isPresent()) && connection.attachment() instanceof EchoSession session) {
             session.isServedAhead = true;
             if (session.needsService
                     && length >= BenchmarkFrame.HEADER_BYTES
@@ -215,6 +228,11 @@ public final class EchoHandler implements ConcurrentHandler {
                 serviceTime.serve(BenchmarkFrame.sequence(buffer, offset), maxServiceNs, true);
             }
         }
+    }
+
+    @Override
+    public Optional<Executor> executor() {
+        return handOff.map(HandOff::pool);
     }
 
     @Override
@@ -254,9 +272,10 @@ public final class EchoHandler implements ConcurrentHandler {
         subscribers = updatedSubscribers.toArray(new EchoSession[0]);
     }
 
-    /** The phase state of one connection. Confined to the thread that drives the connection. */
-    private final class EchoSession {
+    /** The phase state of one connection. Confined to the thread that drives the connection, which begins no phase and sends nothing while the outbox has requests. */
+    private final class EchoSession implements HandOff.Session {
         private final Connection connection;
+        private final HandOff.@Nullable Outbox outbox;
         private final UnsafeBuffer responseBuffer =
                 new UnsafeBuffer(ByteBuffer.allocateDirect(ControlFrame.FRAME_BYTES));
 
@@ -295,6 +314,8 @@ public final class EchoHandler implements ConcurrentHandler {
 
         EchoSession(final Connection connection) {
             this.connection = connection;
+            this.outbox =
+                    handOff.map(workers -> workers.new Outbox(connection, this)).orElse(null);
         }
 
         boolean isExpected(final DirectBuffer buffer, final int offset, final int length) {
@@ -328,6 +349,9 @@ public final class EchoHandler implements ConcurrentHandler {
         }
 
         Delivery onExpected(final DirectBuffer buffer, final int offset, final int length) {
+            if (outbox != null && isEcho && !isServedAhead) {
+                return outbox.offer(buffer, offset, length) ? onAccepted(buffer, offset, length) : Delivery.RETRY;
+            }
             if (hasServiceTime && needsService && !isServedAhead) {
                 simulateService(buffer, offset);
             }
@@ -340,6 +364,10 @@ public final class EchoHandler implements ConcurrentHandler {
                     : !fanOut(buffer, offset, length)) {
                 return Delivery.RETRY;
             }
+            return onAccepted(buffer, offset, length);
+        }
+
+        private Delivery onAccepted(final DirectBuffer buffer, final int offset, final int length) {
             if (isContentChecked && !isIntact(buffer, offset, length)) {
                 corruptCount++;
                 return Delivery.CONSUMED;
@@ -366,8 +394,16 @@ public final class EchoHandler implements ConcurrentHandler {
             return nowNs - firstMessageNs > lifetimeNs;
         }
 
+        @Override
+        public void serve(final long sequence) {
+            if (hasServiceTime && needsService) {
+                serviceTime.serve(sequence, maxServiceNs, true);
+            }
+        }
+
         /** Echoes a request, unless it asks for a response of another length. */
-        private SendStatus respond(final DirectBuffer buffer, final int offset, final int length) {
+        @Override
+        public SendStatus respond(final DirectBuffer buffer, final int offset, final int length) {
             final ResponseGenerator responses = generator;
             final int responseBytes =
                     responses == null ? length : SizeTag.responseBytes(BenchmarkFrame.tag(buffer, offset));
@@ -474,6 +510,9 @@ public final class EchoHandler implements ConcurrentHandler {
 
         @CompilerControl(CompilerControl.Mode.DONT_INLINE) // its rare branches must not deoptimize the echo path
         private Delivery onControl(final DirectBuffer buffer, final int offset) {
+            if (outbox != null && !outbox.isEmpty()) {
+                return Delivery.RETRY; // a control response follows the responses to all earlier messages
+            }
             final ControlFrameType type = ControlFrame.type(buffer, offset);
             if (type == ControlFrameType.PROGRESS) {
                 corruptCount++;
@@ -516,7 +555,8 @@ public final class EchoHandler implements ConcurrentHandler {
             isEcho = !isSink && !isPublisher && !isSubscriber;
             isContentChecked = (role & CONTENT_BIT) != 0;
             needsService = isEcho && !isContentChecked;
-            final boolean isPlainEcho = isEcho && !isContentChecked && !hasServiceTime && generator == null;
+            final boolean isPlainEcho =
+                    isEcho && !isContentChecked && !hasServiceTime && generator == null && outbox == null;
             echoedBytes = isPlainEcho && messageBytes != ControlFrame.FRAME_BYTES ? messageBytes : -1;
             messagesPerCredit = Math.max(1, ControlFrame.creditInterval(buffer, offset));
             messagesUntilCredit = messagesPerCredit;
@@ -530,6 +570,9 @@ public final class EchoHandler implements ConcurrentHandler {
             fanOutIndex = 0;
             setSubscribed(isSubscriber);
             sequences.reset();
+            if (outbox != null) {
+                outbox.beginPhase();
+            }
             corruptCount = 0;
             expiredCount = 0;
             publishedReceivedCount = 0;
@@ -574,6 +617,9 @@ public final class EchoHandler implements ConcurrentHandler {
             lastProgressNs = System.nanoTime();
             ControlFrame.putTimeNs(responseBuffer, lastProgressNs);
             ControlFrame.putGroupId(responseBuffer, group == null ? 0 : group.id());
+            if (outbox != null && isEcho) {
+                ControlFrame.putOvertakenCount(responseBuffer, outbox.overtakenCount());
+            }
             final SendStatus status = subscribedRunId != NOT_SUBSCRIBED
                     ? sendSynchronized(responseBuffer, 0, ControlFrame.FRAME_BYTES)
                     : send(responseBuffer, 0, ControlFrame.FRAME_BYTES);

@@ -4,11 +4,13 @@ import io.fizeau.bench.common.usage.HandlerWaits;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.core.settings.Option;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 
 /**
  * The simulated service time of the server per message, for comparing measurements with queueing models. The delivery
- * thread spins for that time, so messages are served one at a time. Immutable.
+ * thread, or a worker, spins for that time. Immutable.
  *
  * <ul> <li>{@code none}: responds immediately.
  *   <li>{@code constant:1ms}: a fixed time.
@@ -133,14 +135,31 @@ public final class ServiceTime {
         final long nowNs = System.nanoTime();
         final long durationNs = Math.min(
                 limitNs, distribution == Distribution.STALL ? remainingStallNs(nowNs) : serviceTimeNs(sequence));
-        if (!isBlocking) {
-            while (System.nanoTime() - nowNs < durationNs) {
-                Thread.onSpinWait();
-            }
+        if (!isBlocking && hasOwnThread && distribution != Distribution.STALL) {
+            useCpu(durationNs);
+        } else if (!isBlocking) {
+            spinUntil(nowNs + durationNs);
         } else if (hasOwnThread) {
             HandlerWaits.block(durationNs);
         } else {
             HandlerWaits.blockDelivery(durationNs);
+        }
+    }
+
+    /** A pool can have more threads than CPUs. By the wall clock, those without a CPU would finish their work too. */
+    private static void useCpu(final long durationNs) {
+        final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        final long endCpuNs = threads.getCurrentThreadCpuTime() + durationNs;
+        for (long remainingNs = durationNs;
+                remainingNs > 0;
+                remainingNs = endCpuNs - threads.getCurrentThreadCpuTime()) {
+            spinUntil(System.nanoTime() + remainingNs);
+        }
+    }
+
+    private static void spinUntil(final long endNs) {
+        while (System.nanoTime() - endNs < 0) {
+            Thread.onSpinWait();
         }
     }
 

@@ -6,6 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** A request for one step of a sweep to a warm fork. It is a file, so that the fork can poll its transport meanwhile. Immutable. */
@@ -13,8 +15,15 @@ public record SweepStep(double ratePerSecond, long timeNs) {
     /** Asks the fork to verify its messages and exit. */
     public static final SweepStep END = new SweepStep(0, 1_000_000);
 
-    /** The unrecorded load at a step's rate that precedes it. */
+    /** The shortest {@link #leadIn}. */
     public static final Duration LEAD_IN = Duration.ofMillis(250);
+
+    private static final int LEAD_IN_DIVISOR = 8;
+
+    /** Returns the time of the unrecorded load at a step's rate that precedes it. */
+    public static Duration leadIn(final Duration stepTime) {
+        return Collections.max(List.of(LEAD_IN, stepTime.dividedBy(LEAD_IN_DIVISOR)));
+    }
 
     /** Writes the request with a zero-based index. */
     public void write(final Path directory, final int index) {

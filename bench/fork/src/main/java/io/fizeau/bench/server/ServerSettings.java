@@ -8,6 +8,7 @@ import io.fizeau.bench.common.pin.CpuTopology;
 import io.fizeau.bench.common.pin.ProcessCpus;
 import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.protocol.ServiceTime;
+import io.fizeau.bench.protocol.WorkerPool;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.registry.ConfiguredTransport;
 import io.fizeau.core.settings.CommonOptions;
@@ -27,9 +28,15 @@ import java.util.stream.Stream;
  *     if it has a host of its own.
  * @param idleMode the idle mode of the polling thread while a client is connected and for one second afterwards.
  * @param serviceTime the processing time per message, in the syntax of {@link ServiceTime}.
+ * @param workers the threads of the handler's {@link WorkerPool}; 0 for none.
  */
 public record ServerSettings(
-        String serverCpu, String clientCpu, Optional<CpuSet> sharedCpus, IdleMode idleMode, String serviceTime) {
+        String serverCpu,
+        String clientCpu,
+        Optional<CpuSet> sharedCpus,
+        IdleMode idleMode,
+        String serviceTime,
+        int workers) {
     /** The service time of a server that responds immediately. */
     public static final String NO_SERVICE_TIME = "none";
 
@@ -42,6 +49,21 @@ public record ServerSettings(
         CpuRequest.parse(CpuRequest.SERVER, serverCpu);
         CpuRequest.parse(CpuRequest.CLIENT, clientCpu);
         ServiceTime.parse(serviceTime);
+    }
+
+    /** Creates settings without a worker pool. */
+    public ServerSettings(
+            final String serverCpu,
+            final String clientCpu,
+            final Optional<CpuSet> sharedCpus,
+            final IdleMode idleMode,
+            final String serviceTime) {
+        this(serverCpu, clientCpu, sharedCpus, idleMode, serviceTime, 0);
+    }
+
+    /** Returns a copy with another size of the worker pool. */
+    public ServerSettings withWorkers(final int count) {
+        return new ServerSettings(serverCpu, clientCpu, sharedCpus, idleMode, serviceTime, count);
     }
 
     /** Returns the settings of a server that has a host of its own. */
@@ -61,7 +83,8 @@ public record ServerSettings(
                 CpuRequest.CLIENT + '=' + clientCpu,
                 SHARED_CPUS + '=' + sharedCpus.map(CpuRequest::text).orElse(CpuPlacement.NONE),
                 IDLE_MODE + '=' + idleMode,
-                SERVICE_TIME + '=' + serviceTime);
+                SERVICE_TIME + '=' + serviceTime,
+                WorkerPool.PARAM + '=' + workers);
     }
 
     /**
@@ -83,7 +106,8 @@ public record ServerSettings(
                         .filter(mode -> mode.name().equals(idleMode))
                         .findFirst()
                         .orElseThrow(() -> malformed(arguments)),
-                value(arguments, SERVICE_TIME));
+                value(arguments, SERVICE_TIME),
+                WorkerPool.parse(value(arguments, WorkerPool.PARAM)));
         if (arguments.size() != settings.arguments().size()) {
             throw malformed(arguments);
         }

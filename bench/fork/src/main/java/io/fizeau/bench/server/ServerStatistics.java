@@ -60,6 +60,11 @@ public record ServerStatistics(
                 usage);
     }
 
+    ServerStatistics withUsage(final Usage other) {
+        return new ServerStatistics(
+                messages, bytes, invalidMessages, errors, cpuNs, allocatedBytes, polls, usefulPolls, other);
+    }
+
     /** Formats the statistics as one line for {@link #parse(String)}. */
     public String format() {
         return "messages=" + messages + " bytes=" + bytes + " invalid=" + invalidMessages + " errors=" + errors

@@ -14,7 +14,9 @@ import io.fizeau.bench.common.usage.WaitModel;
 import io.fizeau.bench.common.usage.WorkTimer;
 import io.fizeau.bench.protocol.EchoCounts;
 import io.fizeau.bench.protocol.EchoHandler;
+import io.fizeau.bench.protocol.HandOff;
 import io.fizeau.bench.protocol.ServiceTime;
+import io.fizeau.bench.protocol.WorkerPool;
 import io.fizeau.core.address.Address;
 import io.fizeau.core.address.PortRange;
 import io.fizeau.core.error.RecoveryAction;
@@ -52,6 +54,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server in this JVM: a listening node with an {@link EchoHandler} and, if the transport is caller-driven, a polling
@@ -74,6 +77,7 @@ public final class ServerThread implements BenchmarkServer {
     private static final long SERVICE_NS_PER_NODE_POLL = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final long PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long SEND_RETRY_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
     private final ServerSettings settings;
     private final ProcessCpus cpus;
@@ -89,6 +93,8 @@ public final class ServerThread implements BenchmarkServer {
     private final Node node;
     private final Optional<RunningProcess> process;
     private final Listener listener;
+    private final Optional<WorkerPool> pool;
+    private final @Nullable HandOff handOff;
     private final EchoHandler echoHandler;
     private final OwnerThread poller;
     private final boolean isConfined;
@@ -99,6 +105,7 @@ public final class ServerThread implements BenchmarkServer {
     private final WaitModel waitModel;
 
     private volatile StallDetector stallDetector = StallDetector.DISABLED; // written by the poller
+    private volatile @Nullable Thread pollingThread; // written by the poller
     private volatile int pollsPerNodePoll = POLLS_PER_NODE_POLL; // written by the controlling thread
     private volatile boolean isSleeping; // written by the controlling thread
     private volatile boolean awaitsClient; // written by the controlling thread
@@ -148,12 +155,21 @@ public final class ServerThread implements BenchmarkServer {
         this.isPolledPerConnection =
                 !usesInternalThreads && transport.guarantees().ioModel().isThreadPerConnection();
         final ServiceTime serviceTime = ServiceTime.parse(settings.serviceTime());
-        this.messagesPerNodePoll =
-                (int) Math.min(MESSAGES_PER_NODE_POLL, Math.ceil(SERVICE_NS_PER_NODE_POLL / serviceTime.meanNs()));
+        this.messagesPerNodePoll = settings.workers() > 0
+                ? MESSAGES_PER_NODE_POLL
+                : (int) Math.min(MESSAGES_PER_NODE_POLL, Math.ceil(SERVICE_NS_PER_NODE_POLL / serviceTime.meanNs()));
+        final boolean deliversOnOtherThreads = usesInternalThreads || isPolledPerConnection;
+        this.pool = settings.workers() == 0
+                ? Optional.empty()
+                : Optional.of(new WorkerPool(settings.workers(), task -> threads.newThread(task, cpus.poolCpus())));
+        this.handOff = pool.map(
+                        workers -> new HandOff(workers, transport.guarantees(), deliversOnOtherThreads, this::wakeUp))
+                .orElse(null);
         this.echoHandler = new EchoHandler(
-                usesInternalThreads || isPolledPerConnection,
+                deliversOnOtherThreads,
                 serviceTime,
-                transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES));
+                transport.guarantees().has(Guarantee.KEEPS_BOUNDARIES),
+                Optional.ofNullable(handOff));
         echoHandler.setPauseListener(costs::setPaused);
         this.isConfined = transport.guarantees().ioModel().isThreadConfined();
         this.poller = new OwnerThread(
@@ -169,6 +185,7 @@ public final class ServerThread implements BenchmarkServer {
         try {
             this.node = callAsOwner(() -> transport.open(new NodeContext("server", threads, this::onError)));
         } catch (final RuntimeException | Error e) {
+            pool.ifPresent(WorkerPool::close);
             poller.close();
             process.ifPresent(RunningProcess::close);
             throw e;
@@ -184,6 +201,22 @@ public final class ServerThread implements BenchmarkServer {
         echoHandler.setGroupFactory(() -> node.openGroup(listener.address()));
         if (!usesInternalThreads) {
             poller.execute(this::serve);
+        } else if (handOff != null) {
+            poller.execute(() -> retrySends(handOff));
+        }
+    }
+
+    private void wakeUp() {
+        node.wakeUp();
+        LockSupport.unpark(pollingThread);
+    }
+
+    /** Sends the responses of workers that met back pressure, because the transport's own threads cannot. */
+    private void retrySends(final HandOff responses) {
+        pollingThread = Thread.currentThread();
+        while (isRunning) {
+            responses.sendFinished();
+            LockSupport.parkNanos(responses.hasUnsent() ? SEND_RETRY_NS : TimeUnit.SECONDS.toNanos(1));
         }
     }
 
@@ -216,11 +249,13 @@ public final class ServerThread implements BenchmarkServer {
     @Override
     public Optional<ServerStatistics> statistics() {
         final EchoCounts counts = echoHandler.counts();
-        return Optional.of(costs.statistics(
+        final ServerStatistics statistics = costs.statistics(
                 counts.messages(),
                 counts.bytes(),
                 counts.corrupt(),
-                errorCount.get() + listener.rejectedCount() + listener.droppedCount()));
+                errorCount.get() + listener.rejectedCount() + listener.droppedCount());
+        return Optional.of(pool.map(workers -> statistics.withUsage(workers.addTo(statistics.usage())))
+                .orElse(statistics));
     }
 
     @Override
@@ -298,6 +333,8 @@ public final class ServerThread implements BenchmarkServer {
     @Override
     public void close() {
         isRunning = false;
+        LockSupport.unpark(pollingThread);
+        pool.ifPresent(WorkerPool::close);
         if (isConfined) {
             poller.run(node::close);
         } else {
@@ -342,6 +379,7 @@ public final class ServerThread implements BenchmarkServer {
     }
 
     private void serve() {
+        pollingThread = Thread.currentThread();
         final IdleStrategy idleStrategy = idleMode.newStrategy();
         // A server without clients sleeps to free its CPU. The idle timeout keeps it awake between frequent short
         // connections.
@@ -357,22 +395,27 @@ public final class ServerThread implements BenchmarkServer {
             echoHandler.setStallDetector(detector);
             while (isRunning) {
                 final boolean isFanOut = echoHandler.hasPublisher();
-                final Connection soleConnection = isBlocking || isFanOut ? null : echoHandler.onlyConnection();
+                final Connection soleConnection =
+                        isBlocking || isFanOut || handOff != null ? null : echoHandler.onlyConnection();
                 if (soleConnection != null) {
                     pollSingleConnection(soleConnection, idleStrategy, counter);
                 }
                 final int limit = Math.min(
                         messagesPerNodePoll,
                         isBlocking && echoHandler.openCount() == 1 ? SINGLE_CONNECTION_POLL_LIMIT : POLL_LIMIT);
-                final int workCount = isFanOut ? workTimer.poll(fanOutPoll) : node.poll(limit);
+                final int workCount = (isFanOut ? workTimer.poll(fanOutPoll) : node.poll(limit))
+                        + (handOff == null ? 0 : handOff.sendFinished());
                 if (!isBlocking) {
                     idleTimer.onPoll(workCount);
                 }
                 if (soleConnection == null && !isBlocking) {
                     counter.add(1, workCount == 0 ? 0 : 1);
                 }
-                if (workCount == 0 || isBlocking) {
-                    echoHandler.flush();
+                if ((workCount == 0 || isBlocking)
+                        && echoHandler.flush() > 0
+                        && handOff != null
+                        && handOff.hasUnsent()) {
+                    node.wakeUp(); // no event may follow the flush that has made room
                 }
                 if (isDraining) {
                     if (isConfined) {

@@ -8,6 +8,7 @@ import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.OpenLoopTrial;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.OpenLoop;
+import io.fizeau.bench.protocol.WorkerPool;
 import io.fizeau.core.settings.SendMode;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +51,7 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     @Param(Workload.RANDOM_PAYLOAD)
     public String payload;
 
-    /** The offered rate per second over all connections, such as 10000, 10k or 1M. */
+    /** The offered rate per second over all connections, such as 10000, 10k or 1M; or steps that repeat, such as 1k/9s;4k/1s. */
     @Param("10k")
     public String rate;
 
@@ -83,6 +84,10 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
     @Param("none")
     public String service;
 
+    /** The threads of the pool that runs the server's handler; 0 runs it on the thread that delivers the message. */
+    @Param(WorkerPool.NONE)
+    public int workers;
+
     /** The seed for random inter-arrival times. */
     @Param("42")
     public long seed;
@@ -108,7 +113,7 @@ public class OpenLoopBenchmark extends TrialBenchmark<OpenLoopTrial> {
                         rate, arrivals, 1, clientThreads, deadline, seed + round)
                 .withConnections(connections, messages);
         final TrialSettings settings = settings(openLoopParams.specFor(transport), SendMode.EACH, messageBytes)
-                .withServiceTime(service)
+                .withHandler(service, workers)
                 .withWorkload(messages);
         trial = OpenLoopTrial.open(
                 settings,

@@ -4,6 +4,7 @@ import io.fizeau.bench.common.workload.Workload;
 import io.fizeau.bench.fork.fixture.ClosedLoopTrial;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.load.ClosedLoop;
+import io.fizeau.bench.protocol.WorkerPool;
 import io.fizeau.core.settings.SendMode;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -47,6 +48,10 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     @Param("none")
     public String service;
 
+    /** The threads of the pool that runs the server's handler; 0 runs it on the thread that delivers the message. */
+    @Param(WorkerPool.NONE)
+    public int workers;
+
     /** The maximum extension of an iteration that has not yet seen enough of a link's random losses. */
     @Param(IterationExtension.DEFAULT_LIMIT)
     public String maxExtension;
@@ -57,7 +62,7 @@ public class RoundTripBenchmark extends TrialBenchmark<ClosedLoopTrial> {
     @Setup(Level.Trial)
     public void open() {
         trial = ClosedLoopTrial.open(settings(transport, SendMode.EACH, messageBytes)
-                .withServiceTime(service)
+                .withHandler(service, workers)
                 .withWorkload(Workload.ofParams(workload, payload)));
         loop = trial.loop();
     }

@@ -8,6 +8,7 @@ import io.fizeau.bench.fork.fixture.MessageBudget;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.run.OfferedRate;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.DefaultBaseline;
 import io.fizeau.results.suite.LoadModel;
@@ -74,6 +75,7 @@ public final class TransportSuites implements SuiteProvider {
                             SuiteColumn.of(Metrics.P999),
                             SuiteColumn.of(Metrics.MAX),
                             SuiteColumn.of(Metrics.MEASURED_TIME),
+                            SuiteColumn.CPU,
                             SuiteColumn.of("lag", Metrics.SCHEDULE_LAG),
                             SuiteColumn.of("handler", Metrics.HANDLER_WAIT),
                             SuiteColumn.of(Metrics.MISSING),
@@ -258,7 +260,9 @@ public final class TransportSuites implements SuiteProvider {
             return super.times(path, params, transport)
                     .preferring(minTimes(path))
                     .withIteration(
-                            path.hasRandomLoss() && !path.hasChangingRate()
+                            path.hasRandomLoss()
+                                            && !path.hasChangingRate()
+                                            && OfferedRate.stepsOf(params).isEmpty()
                                     ? Collections.min(List.of(tailTime, IterationExtension.limit(params)))
                                     : Duration.ZERO);
         }

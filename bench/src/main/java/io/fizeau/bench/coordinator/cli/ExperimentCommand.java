@@ -103,7 +103,8 @@ final class ExperimentCommand implements Callable<Integer> {
                 ExperimentKind.SWEEP,
                 "Finds the highest rate that each transport, server or variant sustains within a latency limit.",
                 "",
-                "Exits with 1 if one of them sustains no rate, and with 3 if it has no valid one.");
+                "With --rates, it also decides which of them to choose at that rate. It then exits with 1 if all fail, and with 3 if"
+                        + " none is shown to meet the requirements. Otherwise it exits with 1 if one of them sustains no rate, and with 3 if it has no valid one.");
     }
 
     private static CommandSpec command(

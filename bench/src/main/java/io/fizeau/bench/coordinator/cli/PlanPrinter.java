@@ -189,6 +189,11 @@ final class PlanPrinter implements RunListener {
                         + SWEEP_TIME.format(sweep.longest(sweep.confirmationTime()))
                 : "";
         println("Sweep: " + NumberFormats.pluralize(plan.schedule().rows().size(), "row")
+                + (sweep.requiredRates().isEmpty()
+                        ? ""
+                        : ", at " + String.join("/s, ", plan.experiment().get(ExperimentKeys.RATES)) + "/s for "
+                                + SWEEP_TIME.format(sweep.longest(sweep.confirmationTime())
+                                        .multipliedBy(SweepPlan.CONFIRMATION_FORKS)))
                 + ", from " + plan.experiment().get(SWEEP_FROM) + "/s until the rate" + limits
                 + " fails, to within " + SWEEP_PRECISION.format(sweep.precision())
                 + ", " + NumberFormats.pluralize(sweep.rounds(), unit(plan.rows())) + " of "
@@ -349,6 +354,9 @@ final class PlanPrinter implements RunListener {
                                         experiment.get(SLO).stream()
                                                 .map(SloLimit::text)
                                                 .toList()),
+                experiment.isDefault(ExperimentKeys.NEEDS)
+                        ? ""
+                        : "needs " + String.join(", ", experiment.get(ExperimentKeys.NEEDS)),
                 experiment.get(FAIL_ON_REGRESSION) ? "regression gate" : "",
                 experiment.get(STRICT) ? "invalid rows fail the run" : "");
         if (!options.isEmpty()) {

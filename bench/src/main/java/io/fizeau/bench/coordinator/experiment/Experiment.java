@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -149,9 +150,12 @@ public final class Experiment {
         return jmh;
     }
 
-    /** Returns the JMH options that select the arrival process of {@code --arrivals}. */
-    public List<String> arrivalsAsJmh() {
-        return List.of("-p", Params.ARRIVALS + '=' + get(ExperimentKeys.ARRIVALS));
+    /** Returns the JMH options that stand for the {@link ExperimentKeys#PARAMETERS} that are set. */
+    public List<String> parametersAsJmh() {
+        return ExperimentKeys.PARAMETERS.stream()
+                .filter(this::has)
+                .flatMap(key -> Stream.of("-p", key.name() + '=' + String.join(",", get(key))))
+                .toList();
     }
 
     /** Returns a copy with other options for JMH. */
@@ -244,6 +248,7 @@ public final class Experiment {
         return kind != ExperimentKind.SUITES
                 || !Stream.of(SUITES, TRANSPORTS, SIZES, RATES, IMPAIR, REPLAY, PAYLOAD, AGAINST, PLUGIN, SERVER)
                         .allMatch(this::isDefault)
+                || !parametersAsJmh().isEmpty()
                 || !declaredVariants.isEmpty()
                 || !perSuite.isEmpty();
     }
@@ -305,7 +310,14 @@ public final class Experiment {
         if (has(DURATION) && !commandLine.has(DURATION) && JmhArguments.contains(commandLine.jmh, "-r")) {
             newValues.remove(DURATION);
         }
-        final List<String> ownJmh = commandLine.has(DURATION) ? JmhArguments.withoutMeasurementTime(jmh) : jmh;
+        List<String> ownJmh = commandLine.has(DURATION) ? JmhArguments.withoutMeasurementTime(jmh) : jmh;
+        if (jar.isEmpty()) {
+            ownJmh = JmhArguments.withoutOverridden(ownJmh, commandLine.parametersAsJmh());
+            final Set<String> params = JmhArguments.params(commandLine.jmh).keySet();
+            ExperimentKeys.PARAMETERS.stream()
+                    .filter(key -> params.contains(key.name()) && !commandLine.has(key))
+                    .forEach(newValues::remove);
+        }
         return new Experiment(
                 kind,
                 jar,

@@ -4,6 +4,9 @@ import io.fizeau.bench.common.settings.BenchmarkJvm;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.PathSyntax;
 import io.fizeau.bench.fork.fixture.TrialSettings;
+import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.protocol.ServiceTime;
+import io.fizeau.bench.protocol.WorkerPool;
 import io.fizeau.core.address.PortRange;
 import io.fizeau.core.settings.RequestOptions;
 import io.fizeau.results.run.Thresholds;
@@ -26,6 +29,9 @@ public final class ExperimentKeys {
 
     /** The time for which a tail under load is measured by default. It covers several pauses that are seconds apart. */
     public static final Duration TAIL_DURATION = Duration.ofSeconds(30);
+
+    /** The rate at which a sweep starts, if the user names none. */
+    public static final String DEFAULT_INITIAL_RATE = "1k";
 
     private static final Set<ExperimentKind> FOR_ALL = Set.of(ExperimentKind.values());
     private static final Set<ExperimentKind> FOR_TRANSPORTS = Set.of(ExperimentKind.SUITES, ExperimentKind.SWEEP);
@@ -51,7 +57,7 @@ public final class ExperimentKeys {
             OptionGroup.SERVERS,
             ValueType.TEXTS,
             "URL",
-            "an HTTP server to measure; repeat it to compare servers; with --command, as in http://{host}:{port}/items");
+            "an HTTP server to measure, or a unary method as in grpc://HOST:PORT/pkg.Orders/Get; repeat it to compare servers; with --command, as in http://{host}:{port}/items");
 
     /** The request headers, as {@code NAME: VALUE}. */
     public static final ExperimentKey<List<String>> HEADER = register(
@@ -79,16 +85,6 @@ public final class ExperimentKeys {
             ValueType.TEXT.asPath(),
             "FILE",
             HttpClientOptions.BODY.description());
-
-    /** The size of the connection pool. */
-    public static final ExperimentKey<String> CONNECTIONS = register(
-            "connections",
-            FOR_TRANSPORTS,
-            OptionGroup.SERVERS,
-            ValueType.TEXT.rewriting("(?<=\\d)[kK]$", "000"), // as in wrk
-            "N",
-            "the maximum number of connections to --url; default: 10 for throughput, and up to "
-                    + RequestOptions.CONNECTIONS.defaultText() + " for an open loop");
 
     /** Whether to use HTTP/2. */
     public static final ExperimentKey<Boolean> HTTP2 = register(
@@ -360,18 +356,40 @@ public final class ExperimentKeys {
             "the variant, transport, policy or codec with which the others are compared, or a method or parameter value of a single jar; default: the first");
     public static final ExperimentKey<List<String>> RATES = register(
             "rates",
-            FOR_SUITES,
+            FOR_TRANSPORTS,
             OptionGroup.WORKLOAD,
             ValueType.LIST,
             "RATE",
-            "offered rates per second, such as 10k,100k");
-    public static final ExperimentKey<String> ARRIVALS = register(
+            "offered rates per second, such as 10k,100k, or steps that repeat, such as '1k/9s;4k/1s'; a sweep decides for each constant rate");
+    public static final ExperimentKey<List<String>> ARRIVALS = register(
             "arrivals",
             FOR_TRANSPORTS,
             OptionGroup.WORKLOAD,
-            ValueType.TEXT.withDefault("constant"),
+            ValueType.listOf(text -> Arrivals.parse(text, Arrivals.MAX_RATE_PER_SECOND, 0)),
             "PROCESS",
-            "the arrival process of an open loop: constant, poisson, or burst:N for N messages at once");
+            "the arrival processes of an open loop: constant, poisson, or burst:N for N messages at once; default: constant");
+    public static final ExperimentKey<List<String>> CONNECTIONS = register(
+            "connections",
+            FOR_TRANSPORTS,
+            OptionGroup.WORKLOAD,
+            ValueType.LIST.rewriting("(?<=\\d)[kK]$", "000"), // as in wrk
+            "N",
+            "the numbers of connections; default: 1 in an open loop. For --url, their maximum; default: 10 for throughput, and up to "
+                    + RequestOptions.CONNECTIONS.defaultText() + " for an open loop");
+    public static final ExperimentKey<List<String>> SERVICE = register(
+            "service",
+            FOR_TRANSPORTS,
+            OptionGroup.WORKLOAD,
+            ValueType.listOf(ServiceTime::parse),
+            "TIME",
+            "the service times of the server's handler, such as constant:100us for computing, or sleep:2ms for blocking; default: none");
+    public static final ExperimentKey<List<String>> WORKERS = register(
+            "workers",
+            FOR_TRANSPORTS,
+            OptionGroup.WORKLOAD,
+            ValueType.listOf(WorkerPool::parse),
+            "N",
+            "the sizes of the thread pool that runs the server's handler; default: 0, for the thread that delivers the message");
     public static final ExperimentKey<Optional<Preset>> PRESET = register(
             "preset",
             FOR_SUITES,
@@ -512,13 +530,20 @@ public final class ExperimentKeys {
                     limits -> limits.stream().map(SloLimit::text).toList()),
             "LIMIT",
             "the latency limits (SLOs), such as p50=20us,p99.9=1ms; each applies to p50, p90, p99, p99.9, p99.99 or max");
+    public static final ExperimentKey<List<String>> NEEDS = register(
+            "needs",
+            FOR_TRANSPORTS,
+            OptionGroup.VERDICT,
+            ValueType.LIST,
+            "GUARANTEE",
+            "the required guarantees, such as encrypted,ordered; 'fizeau list' shows them");
     public static final ExperimentKey<String> SWEEP_FROM = register(
             "from",
             FOR_SWEEP,
             OptionGroup.WORKLOAD,
-            ValueType.TEXT.withDefault("1k"),
+            ValueType.TEXT,
             "RATE",
-            "the initial rate per second");
+            "the initial rate per second; default: the lowest of --rates, otherwise " + DEFAULT_INITIAL_RATE);
     public static final ExperimentKey<Double> SWEEP_PRECISION = register(
             "precision",
             FOR_SWEEP,
@@ -548,7 +573,10 @@ public final class ExperimentKeys {
                     .withUnitSeconds()
                     .withDefault(TAIL_DURATION),
             "TIME",
-            "the measured time of each row at its maximum rate, if --slo limits p90 or beyond");
+            "the measured time of each row at each of --rates, and at its maximum rate if --slo limits p90 or beyond");
+
+    /** The keys that set the benchmark parameters of the same names, as JMH's {@code -p} does. */
+    public static final List<ExperimentKey<List<String>>> PARAMETERS = List.of(ARRIVALS, CONNECTIONS, SERVICE, WORKERS);
 
     private ExperimentKeys() {}
 

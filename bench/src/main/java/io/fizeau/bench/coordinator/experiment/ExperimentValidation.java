@@ -59,8 +59,10 @@ public final class ExperimentValidation {
                         && (experiment.isRemote() || new ServerLocation(experiment.get(SERVER)).isExternal()),
                 "needs a server that it can restart on this host: 'fizeau show --full' has the diagnosis without interventions");
         SWEEP_DURATION.rejectIf(
-                experiment.has(SWEEP_DURATION) && experiment.get(SLO).stream().noneMatch(SloLimit::isTail),
-                "has no effect unless --slo limits p90 or beyond");
+                experiment.has(SWEEP_DURATION)
+                        && experiment.isDefault(ExperimentKeys.RATES)
+                        && experiment.get(SLO).stream().noneMatch(SloLimit::isTail),
+                "has no effect without --rates, unless --slo limits p90 or beyond");
         final boolean hasTrace = !experiment.isDefault(REPLAY);
         SPREAD.rejectIf(experiment.get(SPREAD) && !hasTrace, "has no effect without --replay");
         SPEED.rejectIf(!experiment.isDefault(SPEED) && !hasTrace, "has no effect without --replay");

@@ -46,6 +46,14 @@ public final class ExperimentYaml {
             .toList();
     private static final Pattern VARIANT_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
 
+    /** These keys only direct a search or a comparison, so a file with them still serves both {@code run} and {@code sweep}. */
+    private static final List<ExperimentKey<?>> SKIPPED_BY_OTHER_COMMAND = List.of(
+            ExperimentKeys.SWEEP_FROM,
+            ExperimentKeys.SWEEP_TIME,
+            ExperimentKeys.BASELINE,
+            ExperimentKeys.METRIC,
+            ExperimentKeys.THRESHOLD);
+
     private ExperimentYaml() {}
 
     /**
@@ -57,11 +65,25 @@ public final class ExperimentYaml {
      */
     public static Experiment read(final YamlFile file, final Experiment blank, final Set<String> ignoredKeys) {
         final List<ExperimentKey<?>> keys = ExperimentKeys.ofCommand(blank.kind());
+        final boolean isSweep = blank.kind() == ExperimentKind.SWEEP;
+        final ExperimentKind otherKind = isSweep ? ExperimentKind.SUITES : ExperimentKind.SWEEP;
+        final List<String> names = Stream.concat(
+                        keys.stream().map(ExperimentKey::name), Stream.of(VARIANTS, JMH, SuiteSettings.PER_SUITE))
+                .toList();
+        final List<ExperimentKey<?>> otherKeys = ExperimentKeys.ofCommand(otherKind).stream()
+                .filter(key -> !names.contains(key.name()))
+                .toList();
         final Map<String, Node> fields = file.entries(
                 file.root(),
                 "",
-                Stream.concat(keys.stream().map(ExperimentKey::name), Stream.of(VARIANTS, JMH, SuiteSettings.PER_SUITE))
+                Stream.concat(names.stream(), otherKeys.stream().map(ExperimentKey::name))
                         .toList());
+        for (final ExperimentKey<?> key : otherKeys) {
+            if (fields.containsKey(key.name()) && !SKIPPED_BY_OTHER_COMMAND.contains(key)) {
+                throw file.error(
+                        fields, key.name(), key.name() + " applies only to 'fizeau " + otherKind.command() + "'");
+            }
+        }
         ignoredKeys.stream().filter(key -> !key.equals(HEADER.name())).forEach(key -> file.remove(fields, key));
         try {
             Experiment experiment = blank.withJmh(file.jmhWords(fields))

@@ -64,7 +64,9 @@ public record ServerOptions(Map<String, String> options, List<String> headers) {
         final Map<String, String> options = new TreeMap<>();
         for (final ExperimentKey<?> key : OPTION_KEYS) {
             if (keys.has(key)) {
-                final String value = keys.get(key).toString();
+                final String value = key.equals(CONNECTIONS)
+                        ? connections(keys)
+                        : keys.get(key).toString();
                 options.put(
                         key.name(),
                         List.of(BODY, CA_FILE, CONFIG).contains(key)
@@ -88,6 +90,11 @@ public record ServerOptions(Map<String, String> options, List<String> headers) {
             });
         }
         return new ServerOptions(options, headers);
+    }
+
+    private static String connections(final Experiment keys) {
+        CONNECTIONS.rejectIf(keys.get(CONNECTIONS).size() > 1, "takes one value for a URL: give each variant its own");
+        return keys.get(CONNECTIONS).getFirst();
     }
 
     /** Adds the shared options and headers whose names are not set here. */

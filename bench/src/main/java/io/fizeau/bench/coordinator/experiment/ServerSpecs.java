@@ -46,6 +46,17 @@ public final class ServerSpecs {
      * @throws ExperimentException if a key has no effect, or a spec names a header whose value is missing.
      */
     public static Experiment expand(final Experiment requested) {
+        final boolean hasUrl = requested.has(URL)
+                || !httpOptions(requested).isEmpty()
+                || requested.declaredVariants().stream()
+                        .anyMatch(variant -> variant.server().options().containsKey(URL.name()));
+        // Without a URL, the key sets a parameter of the suites.
+        return hasUrl || !requested.has(CONNECTIONS)
+                ? expandAll(requested)
+                : expandAll(requested.without(CONNECTIONS)).with(CONNECTIONS, requested.get(CONNECTIONS));
+    }
+
+    private static Experiment expandAll(final Experiment requested) {
         final Experiment experiment = withVariantPerUrl(requested);
         final ServerOptions shared = ServerOptions.of(experiment);
         final List<PlannedVariant> variants = experiment.declaredVariants();
@@ -163,7 +174,7 @@ public final class ServerSpecs {
         HEADER.rejectIf(!isHttp && !headerKeys.isEmpty(), "has no effect without --url");
         CONNECTIONS.rejectIf(
                 !isHttp && options.containsKey(CONNECTIONS.name()),
-                "has no effect without --url; for a transport, use -- -p connections=N");
+                "applies to a variant only if that has a URL: set it at the top level");
         for (final ExperimentKey<?> key : ServerOptions.OPTION_KEYS) {
             if (key.equals(COMMAND) || key.equals(CONFIG)) {
                 key.rejectIf(

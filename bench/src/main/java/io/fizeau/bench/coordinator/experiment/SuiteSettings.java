@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.experiment;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
@@ -11,6 +10,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TRANSPORTS;
 import io.fizeau.bench.common.workload.SizeDistribution;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.suite.BenchmarkCatalog;
+import io.fizeau.results.run.OfferedRate;
 import io.fizeau.transports.link.impair.Impairment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param suite a suite label, or {@code Class} or {@code Class.method}; empty for the settings that all suites share.
  * @param transports the transport specs.
  * @param sizes the message sizes, in the syntax of {@link SizeDistribution#parse}.
- * @param rates the offered rates, in the syntax of {@link Arrivals#parseRate}.
+ * @param rates the offered rates, in the syntax of {@link Arrivals#parseOffered}.
  * @param impairments the network impairments, in the syntax of {@link Impairment#parse}.
  * @param rounds the number of forks of each row.
  * @param warmup the fixed part of a fork's warm-up.
@@ -63,9 +63,9 @@ public record SuiteSettings(
         perLink = Collections.unmodifiableMap(new LinkedHashMap<>(perLink));
         sizes.forEach(size -> ExperimentException.attributeTo(key(suite, "sizes"), () -> SizeDistribution.parse(size)));
         rates.forEach(rate -> ExperimentException.attributeTo(
-                key(suite, "rates"), () -> Arrivals.parse("constant", Arrivals.parseRate(rate), 0)));
-        final Map<Double, String> spellings = new LinkedHashMap<>();
-        rates.forEach(rate -> spellings.putIfAbsent(Arrivals.parseRate(rate), rate));
+                key(suite, "rates"), () -> Arrivals.parse("constant", Arrivals.parseOffered(rate), 0)));
+        final Map<OfferedRate, String> spellings = new LinkedHashMap<>();
+        rates.forEach(rate -> spellings.putIfAbsent(Arrivals.parseOffered(rate), rate));
         rates = List.copyOf(spellings.values());
     }
 
@@ -85,9 +85,7 @@ public record SuiteSettings(
     /** Returns a copy without what a command line sets. */
     SuiteSettings withoutOverridden(final Experiment commandLine) {
         final List<String> overriding = new ArrayList<>(commandLine.jmh());
-        if (commandLine.has(ARRIVALS)) {
-            overriding.addAll(commandLine.arrivalsAsJmh());
-        }
+        overriding.addAll(commandLine.parametersAsJmh());
         final List<String> newJmh = new ArrayList<>(JmhArguments.withoutOverridden(jmh, overriding));
         // A suite's warm-up replaces an inherited -wi, but not that of the command line.
         newJmh.addAll(JmhArguments.only(commandLine.jmh(), "-wi"));

@@ -34,7 +34,7 @@ final class UrlNames {
                 ? new String[] {url.host()}
                 : url.host().split("\\.", -1);
         return Stream.of(
-                        Stream.of(url.isSecure() ? "https" : "http"),
+                        Stream.of(url.scheme()),
                         Stream.of(host).filter(label -> !isRedacted),
                         Stream.of(url.port()),
                         Stream.of(target.split("[/?&]", -1)))

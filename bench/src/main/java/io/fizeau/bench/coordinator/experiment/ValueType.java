@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -52,6 +53,18 @@ record ValueType<T>(
     static <T> ValueType<T> single(
             final T fallback, final BiFunction<String, String, T> parser, final Function<T, Object> formatter) {
         return of(ValueArity.SINGLE, fallback, (name, texts) -> parser.apply(name, texts.get(0)), formatter);
+    }
+
+    /** Returns the type of a list whose elements a parser must accept. */
+    static ValueType<List<String>> listOf(final Consumer<String> check) {
+        return of(
+                ValueArity.COMMA_SEPARATED,
+                List.of(),
+                (name, texts) -> {
+                    texts.forEach(check);
+                    return List.copyOf(texts);
+                },
+                LIST.formatter);
     }
 
     static ValueType<Integer> count(final int min, final int max) {

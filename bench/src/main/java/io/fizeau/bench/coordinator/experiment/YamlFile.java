@@ -25,6 +25,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.composer.ComposerException;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -80,7 +81,7 @@ public final class YamlFile {
         } catch (final MarkedYAMLException e) {
             throw TransportException.badRequest(
                     path + ":" + (e.getProblemMark().getLine() + 1) + ": invalid YAML: " + e.getProblem()
-                            + (e instanceof ComposerException ? "" : "; quote values that contain ? # : or ,"),
+                            + quotingHint(e),
                     e);
         } catch (final IOException | YAMLException e) {
             final String reason;
@@ -95,6 +96,18 @@ public final class YamlFile {
             }
             throw TransportException.badRequest("the experiment file " + path + ' ' + reason, e);
         }
+    }
+
+    private static String quotingHint(final MarkedYAMLException error) {
+        if (error instanceof ComposerException) {
+            return "";
+        }
+        final Mark start = error.getContextMark();
+        return start != null
+                        && start.getPointer() < start.getBuffer().length
+                        && start.getBuffer()[start.getPointer()] == '['
+                ? "; in brackets, YAML needs quotes around a spec, as in [\"netty?tls=true\", aeron-udp]"
+                : "; quote values that contain ? # : or ,";
     }
 
     /** Returns the absolute directory, against which the file's paths are resolved. */

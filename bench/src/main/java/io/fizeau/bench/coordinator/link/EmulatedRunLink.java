@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.agrona.ErrorHandler;
@@ -157,9 +158,6 @@ public final class EmulatedRunLink implements RunLink {
     static final class LinkCapacity {
         private static final Duration CALIBRATION_DURATION = Duration.ofMillis(900);
         private static final String RATE = "rate";
-        private static final String MESSAGE_BYTES = "messageBytes";
-        /** The payload of a 1500-byte packet, leaving room for the headers of any transport. */
-        private static final int PAYLOAD_BYTES = 1400;
 
         private LinkCapacity() {}
 
@@ -181,28 +179,22 @@ public final class EmulatedRunLink implements RunLink {
         }
 
         static void check(final String linkName, final long packetsPerSecond, final PlannedRow row) {
-            final String rate = row.params().get(RATE);
-            if (rate == null) {
-                return;
-            }
-            // In a workload with several sizes, messageBytes is only the maximum, so one packet each way is assumed.
-            final int messageBytes = WorkloadLabel.hasWorkload(row.params())
-                    ? 0
-                    : Integer.parseInt(row.params().getOrDefault(MESSAGE_BYTES, "0"));
-            // Request and response. This is a lower bound, because it excludes acknowledgements.
-            final long packetsPerMessage = 2L * Math.max(1, (messageBytes + PAYLOAD_BYTES - 1) / PAYLOAD_BYTES);
-            final double requiredPacketsPerSecond = Arrivals.parseRate(rate) * packetsPerMessage;
+            final double requiredPacketsPerSecond = LinkRequirements.offeredPacketsPerSecond(row);
             if (requiredPacketsPerSecond > packetsPerSecond) {
                 throw TransportException.badRequest(String.format(
                         Locale.ROOT,
                         "rate=%s with %s needs %,.0f packets/s, but link %s reaches %,d on this machine:"
                                 + " offer at most %d msg/s",
-                        rate,
+                        row.params().get(RATE),
                         WorkloadLabel.of(row.params()),
                         requiredPacketsPerSecond,
                         linkName,
                         packetsPerSecond,
-                        packetsPerSecond / packetsPerMessage));
+                        (long) (Arrivals.parseOffered(Objects.requireNonNull(
+                                                row.params().get(RATE)))
+                                        .peakPerSecond()
+                                * packetsPerSecond
+                                / requiredPacketsPerSecond)));
             }
         }
     }

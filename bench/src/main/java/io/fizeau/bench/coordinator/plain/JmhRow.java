@@ -78,6 +78,7 @@ record JmhRow(PlannedRow row, Options options, boolean usesLink, ForkTiming timi
                     plan.timing(row),
                     user,
                     entry,
+                    row.params(),
                     !links.impairment(row).changingRates().isEmpty());
             for (final Mode mode : modes.isEmpty() ? List.of(entry.getMode()) : modes) {
                 final ChainedOptionsBuilder options = timing.applyTo(new OptionsBuilder())

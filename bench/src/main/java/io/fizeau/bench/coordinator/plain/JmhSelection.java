@@ -157,6 +157,9 @@ record JmhSelection(List<SuitePlan> plans, List<String> skipped) {
         for (final Map.Entry<String, ExperimentKey<?>> key : KEYS_BY_PARAM.entrySet()) {
             text = text.replace(key.getValue().option(), "-p " + key.getKey());
         }
+        for (final ExperimentKey<?> key : ExperimentKeys.PARAMETERS) {
+            text = text.replace(key.option(), "-p " + key.name());
+        }
         return text;
     }
 

@@ -124,7 +124,7 @@ record FixedRequestRows(SuiteRequest request, SelectedBenchmark benchmark) {
         final String body = value.apply(HttpClientOptions.BODY);
         final boolean isConcurrent = isConcurrent(benchmark.suite());
         return List.of(
-                HttpClientOptions.method(value.apply(HttpClientOptions.METHOD), body),
+                url.isGrpc() ? "gRPC" : HttpClientOptions.method(value.apply(HttpClientOptions.METHOD), body),
                 SecretOptions.maskQuery(url.target(), SecretOptions.PLACEHOLDER),
                 phrase.apply("body ", String.valueOf(Path.of(body).getFileName())),
                 phrase.apply("with ", value.apply(HttpClientOptions.HEADERS)),

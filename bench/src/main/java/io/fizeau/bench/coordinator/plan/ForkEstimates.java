@@ -97,8 +97,12 @@ record ForkEstimates(
     /** An iteration cannot end before its first message is sent. */
     private static Duration iterations(final PlannedRow row, final ForkTiming timing) {
         final String rate = row.params().get(Params.RATE);
-        final double intervalMs =
-                rate == null ? 0 : 1e3 / Math.max(Arrivals.MIN_RATE_PER_SECOND, Arrivals.parseRate(rate));
+        final double intervalMs = rate == null
+                ? 0
+                : 1e3
+                        / Math.max(
+                                Arrivals.MIN_RATE_PER_SECOND,
+                                Arrivals.parseOffered(rate).meanPerSecond());
         return Collections.max(List.of(
                 timing.estimate().plus(WindowOffsets.of(row, timing).mean(row.rounds())),
                 Duration.ofMillis((long) (timing.iterationCount() * intervalMs))));

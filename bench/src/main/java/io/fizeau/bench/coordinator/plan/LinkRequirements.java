@@ -1,12 +1,18 @@
 package io.fizeau.bench.coordinator.plan;
 
+import io.fizeau.bench.common.workload.ReplayTrace;
+import io.fizeau.bench.common.workload.SizeDistribution;
+import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.Availability;
+import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.transports.link.LinkKind;
 import io.fizeau.transports.link.Links;
 import io.fizeau.transports.link.impair.CapacityTraces;
@@ -17,11 +23,13 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +41,11 @@ import java.util.stream.Stream;
 public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
     /** A user-space forwarding thread reaches about 0.4 Gbit/s. Kernel emulators reach more. */
     private static final long MAX_USER_SPACE_BITS_PER_SECOND = 300_000_000;
+
+    /** The payload of a 1500-byte packet, leaving room for the headers of any transport. */
+    private static final int PAYLOAD_BYTES = 1400;
+
+    private static final int SAMPLED_MESSAGES = 10_000;
 
     /** Copies the list. */
     public LinkRequirements {
@@ -71,6 +84,48 @@ public record LinkRequirements(List<PlannedRow> rows, boolean isCaptured) {
                     LinkParameter.SLOW_START_AFTER_IDLE + '=' + value + " is invalid: expected on or off");
         }
         return value.equals("on");
+    }
+
+    /** Returns the packets per second of a row's requests and responses at its peak rate, without acknowledgements; 0 without a rate. */
+    public static double offeredPacketsPerSecond(final PlannedRow row) {
+        final Map<String, String> params = row.params();
+        if (!params.containsKey(Params.RATE)) {
+            return 0;
+        }
+        final double packetsPerMessage;
+        if (!WorkloadLabel.hasWorkload(params)) {
+            packetsPerMessage = 2 * packets(Integer.parseInt(params.getOrDefault(Params.MESSAGE_BYTES, "0")));
+        } else if (WorkloadLabel.isRequest(params)
+                || ReplayTrace.rowCountOf(params).isPresent()) {
+            packetsPerMessage = 2;
+        } else {
+            final SizeDistribution sizes = SizeDistribution.parse(Objects.requireNonNull(params.get(Params.WORKLOAD)));
+            packetsPerMessage = LongStream.range(0, SAMPLED_MESSAGES)
+                    .mapToDouble(i -> packets(sizes.requestBytes(i)) + packets(sizes.responseBytes(i)))
+                    .average()
+                    .orElseThrow();
+        }
+        return Arrivals.parseOffered(params.get(Params.RATE)).peakPerSecond() * packetsPerMessage;
+    }
+
+    private static double packets(final int messageBytes) {
+        return Math.max(1, Math.ceilDiv(messageBytes, PAYLOAD_BYTES));
+    }
+
+    /** Returns a note of the plan if the offered load is more than an emulator forwards on most hosts. */
+    List<String> loadNotes(final LinkKind kind) {
+        final double packetsPerSecond = rows.stream()
+                .filter(this::usesLink)
+                .mapToDouble(LinkRequirements::offeredPacketsPerSecond)
+                .max()
+                .orElse(0);
+        final double maxPacketsPerSecond = (double) MAX_USER_SPACE_BITS_PER_SECOND / Byte.SIZE / PAYLOAD_BYTES;
+        return kind.hasUserSpaceRelay() && packetsPerSecond > maxPacketsPerSecond
+                ? List.of(
+                        "the load needs " + NumberFormats.count(packetsPerSecond) + " packets/s, and beyond about "
+                                + NumberFormats.count(maxPacketsPerSecond) + " the emulator " + kind.name()
+                                + " may make a row invalid: lower the rate, or use --hosts. 'fizeau doctor' measures its limit.")
+                : List.of();
     }
 
     /** Returns whether any row needs an emulated link. */

@@ -1,6 +1,5 @@
 package io.fizeau.bench.coordinator.plan;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
@@ -10,7 +9,6 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.TIME_LIMIT;
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
-import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.Presets;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.engine.PlannedScenario;
@@ -97,9 +95,7 @@ public record Plan(Experiment experiment, HostCapabilities host, RoundPolicy pol
                 .perSuite()
                 .forEach(settings ->
                         names.addAll(JmhArguments.params(settings.jmh()).keySet()));
-        if (!experiment.isDefault(ARRIVALS)) {
-            names.add(Params.ARRIVALS);
-        }
+        names.addAll(JmhArguments.params(experiment.parametersAsJmh()).keySet());
         return List.copyOf(names);
     }
 

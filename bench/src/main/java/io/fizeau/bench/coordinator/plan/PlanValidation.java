@@ -5,6 +5,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
 
 import io.fizeau.bench.common.pin.CpuRequest;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.Params;
@@ -14,11 +15,13 @@ import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.fork.fixture.NetworkPath;
 import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.fixture.TrialImpairment;
+import io.fizeau.bench.protocol.WorkerPool;
 import io.fizeau.bench.suite.LinkUse;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.Topology;
+import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.process.ManagedProcess;
 import io.fizeau.core.registry.ConfiguredTransport;
@@ -31,6 +34,7 @@ import io.fizeau.core.transport.WireProtocol;
 import io.fizeau.results.cli.CommandErrors;
 import io.fizeau.results.compare.BaselineNames;
 import io.fizeau.results.run.LinkParameter;
+import io.fizeau.results.run.OfferedRate;
 import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.suite.Metrics;
@@ -314,7 +318,9 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
             rejectIf(
                     !row.params().getOrDefault("service", "none").equals("none"),
                     "jmh",
-                    "-p service" + reason + "only echoes");
+                    "--service" + reason + "only echoes");
+            ExperimentKeys.WORKERS.rejectIf(
+                    WorkerPool.workerCount(row.params()) > 0, reason.stripLeading() + "has its own threads");
             for (final SelectedBenchmark benchmark : benchmarks) {
                 for (final PlannedSizes sizes : benchmark.workload().sizes()) {
                     rejectIf(
@@ -352,6 +358,9 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
                 "impair",
                 "--impair: a sweep needs a constant rate, or its steps would meet different capacities:"
                         + " use fizeau run --suites openloop with several --rates");
+        ExperimentKeys.RATES.rejectIf(
+                OfferedRate.stepsOf(params).isPresent() && !suite.equals(TransportSuites.OPEN_LOOP),
+                "with steps applies only to the suite openloop, not to " + suite.label());
         ExperimentException.check(
                 ExperimentYaml.JMH,
                 () -> suite.validate(new RowRequest(params, registry, request.isRemote(), request.usesHosts())));
@@ -544,9 +553,11 @@ record PlanValidation(SuiteRequest request, List<SelectedBenchmark> benchmarks) 
      */
     private record SelectedParam(String name, List<String> values, String key, List<SelectedBenchmark> targets) {
         String option() {
-            return name.equals(Params.ARRIVALS)
-                    ? "--arrivals"
-                    : Params.OPTION_BY_PARAM.getOrDefault(name, "-p " + name);
+            return isKey(name) ? "--" + name : Params.OPTION_BY_PARAM.getOrDefault(name, "-p " + name);
+        }
+
+        static boolean isKey(final String name) {
+            return ExperimentKeys.PARAMETERS.stream().anyMatch(key -> key.name().equals(name));
         }
 
         /** Returns the targets that have the parameter. */

@@ -16,6 +16,7 @@ import io.fizeau.bench.coordinator.experiment.ExperimentException;
 import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.run.OfferedRate;
 import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -72,6 +73,12 @@ public record PlannedWorkload(List<PlannedSizes> sizes, Optional<TraceFile> trac
      * those of what is measured. Faster rows repeat the excerpt, so all rows send the same messages.
      */
     PlannedWorkload replayedWithin(final Duration time, final Experiment experiment) {
+        RATES.rejectIf(
+                experiment.get(RATES).stream()
+                        .anyMatch(rate -> OfferedRate.parse(rate)
+                                .filter(OfferedRate::hasSteps)
+                                .isPresent()),
+                "with steps cannot be combined with --replay: the trace sets the send times");
         final OptionalDouble minRate = experiment.get(RATES).stream()
                 .mapToDouble(rate -> ExperimentException.attributeTo(RATES.name(), () -> Arrivals.parseRate(rate)))
                 .min();

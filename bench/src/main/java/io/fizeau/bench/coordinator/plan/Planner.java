@@ -1,10 +1,10 @@
 package io.fizeau.bench.coordinator.plan;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.FAIL_ON_REGRESSION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.METRIC;
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.NEEDS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
@@ -25,12 +25,14 @@ import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.core.error.TransportException;
+import io.fizeau.core.transport.Guarantee;
 import io.fizeau.results.compare.Verdict;
 import io.fizeau.results.run.RunChecks;
 import io.fizeau.results.suite.SuiteDescriptor;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Plans every kind of experiment. Only the selection of the rows differs between them. Stateless. */
 public final class Planner {
@@ -68,9 +70,12 @@ public final class Planner {
         if (experiment.get(WHY)) {
             requireSuite(WHY, rows, SuiteDescriptor::diagnosed);
         }
-        if (experiment.kind() == ExperimentKind.SUITES && !experiment.get(SLO).isEmpty()) {
-            requireSuite(SLO, rows, SuiteDescriptor::messageLatency);
+        for (final ExperimentKey<?> key : List.of(SLO, NEEDS)) {
+            if (experiment.kind() == ExperimentKind.SUITES && !experiment.isDefault(key)) {
+                requireSuite(key, rows, SuiteDescriptor::messageLatency);
+            }
         }
+        checkNeeds(experiment, rows);
         for (final String id : experiment.get(METRIC)) {
             METRIC.rejectIf(
                     !rows.comparableMetrics().contains(id),
@@ -99,6 +104,19 @@ public final class Planner {
                 experiment.get(STRICT));
     }
 
+    private static void checkNeeds(final Experiment experiment, final RowPlan rows) {
+        final List<String> declared = Stream.of(Guarantee.values())
+                .filter(guarantee -> rows.transports().stream()
+                        .anyMatch(transport -> transport.guarantees().has(guarantee)))
+                .map(Guarantee::label)
+                .toList();
+        for (final String need : experiment.get(NEEDS)) {
+            NEEDS.rejectIf(
+                    !declared.contains(need),
+                    need + " is not a guarantee of any selected transport; they have: " + String.join(", ", declared));
+        }
+    }
+
     private static void requireSuite(
             final ExperimentKey<?> key, final RowPlan rows, final Predicate<SuiteDescriptor> supportsKey) {
         key.rejectIf(
@@ -120,8 +138,8 @@ public final class Planner {
                 decided = decided.with(ROUNDS, policy.rounds());
             }
         } else if (experiment.kind() == ExperimentKind.SWEEP) {
-            for (final ExperimentKey<?> key :
-                    List.of(SWEEP_FROM, ARRIVALS, SWEEP_PRECISION, SWEEP_ROUNDS, SWEEP_TIME)) {
+            decided = decided.with(SWEEP_FROM, new SweepRequest(experiment).initialRate());
+            for (final ExperimentKey<?> key : List.of(SWEEP_PRECISION, SWEEP_ROUNDS, SWEEP_TIME)) {
                 decided = pinned(decided, key);
             }
         }

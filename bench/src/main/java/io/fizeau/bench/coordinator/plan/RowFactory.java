@@ -541,7 +541,7 @@ record RowFactory(
         final List<String> defaults = benchmark.defaults(name);
         return switch (name) {
             case Params.TRANSPORT, Params.SERVER, Params.WORKLOAD, Params.PAYLOAD, WorkloadLabel.REQUEST -> "";
-            case Params.RATE -> ' ' + value + "/s";
+            case Params.RATE -> ' ' + value + (value.contains("/") ? "" : "/s");
             default -> defaults.equals(List.of(value)) ? "" : ' ' + name + '=' + value;
         };
     }

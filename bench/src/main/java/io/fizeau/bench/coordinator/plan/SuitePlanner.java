@@ -25,6 +25,7 @@ import io.fizeau.bench.fork.fixture.ThreadSummary;
 import io.fizeau.bench.fork.fixture.TrialHost;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.fork.load.ResponseTracker;
+import io.fizeau.bench.protocol.WorkerPool;
 import io.fizeau.bench.suite.BenchmarkCatalog;
 import io.fizeau.bench.suite.RowRequest;
 import io.fizeau.bench.suite.Suite;
@@ -187,6 +188,8 @@ public final class SuitePlanner implements RowCatalog {
                                 links.notes(),
                                 validation.partialOptionWarnings(),
                                 grid.notes(),
+                                link.map(new LinkRequirements(rows, false)::loadNotes)
+                                        .orElse(List.of()),
                                 new RowNotes(
                                                 rows,
                                                 request.path(),
@@ -373,6 +376,9 @@ public final class SuitePlanner implements RowCatalog {
         }
         if (!settings.params().containsKey(BackgroundTraffic.PARAM)) {
             params.remove(BackgroundTraffic.PARAM, List.of(BackgroundTraffic.NONE));
+        }
+        if (!settings.params().containsKey(WorkerPool.PARAM)) {
+            params.remove(WorkerPool.PARAM, List.of(WorkerPool.NONE));
         }
         if (request.isSweep()) {
             params.replace(IterationExtension.PARAM, List.of("0s")); // the search sets the duration of each step

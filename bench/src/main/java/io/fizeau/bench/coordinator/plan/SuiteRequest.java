@@ -1,11 +1,9 @@
 package io.fizeau.bench.coordinator.plan;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.BASELINE;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.IMPAIR;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.LINK;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.REPLAY;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SERVER;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SIZES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SPEED;
@@ -15,16 +13,16 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WARMUP;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKey;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentKind;
 import io.fizeau.bench.coordinator.experiment.JmhArguments;
-import io.fizeau.bench.coordinator.experiment.Params;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.Preset;
 import io.fizeau.bench.coordinator.experiment.Presets;
 import io.fizeau.bench.coordinator.experiment.ServerLocation;
 import io.fizeau.bench.coordinator.experiment.SuiteSettings;
 import io.fizeau.bench.fork.fixture.NetworkPath;
-import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.suite.Suites;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,19 +112,15 @@ record SuiteRequest(
                 host);
     }
 
-    /** Returns the JMH options that all suites share, which carry the arrival process. */
+    /** Returns the JMH options that all suites share, with the keys that set parameters. */
     private static List<String> jmh(final Experiment experiment) {
-        final List<String> arguments = new ArrayList<>(experiment.jmh());
-        final boolean isSweep = experiment.kind() == ExperimentKind.SWEEP;
-        // A sweep's criterion depends on the process. A trace has its own send times.
-        if (isSweep ? experiment.isDefault(REPLAY) || !experiment.isDefault(ARRIVALS) : experiment.has(ARRIVALS)) {
-            ARRIVALS.rejectIf(
-                    JmhArguments.params(arguments).containsKey(Params.ARRIVALS), "cannot be combined with -p arrivals");
-            ExperimentException.check(
-                    ARRIVALS.name(), () -> Arrivals.parse(experiment.get(ARRIVALS), Arrivals.MAX_RATE_PER_SECOND, 0));
-            arguments.addAll(experiment.arrivalsAsJmh());
+        for (final ExperimentKey<?> key : ExperimentKeys.PARAMETERS) {
+            key.rejectIf(
+                    experiment.has(key) && JmhArguments.params(experiment.jmh()).containsKey(key.name()),
+                    "cannot be combined with -p " + key.name());
         }
-        return arguments;
+        return Stream.concat(experiment.jmh().stream(), experiment.parametersAsJmh().stream())
+                .toList();
     }
 
     private static void checkVariants(final List<PlannedVariant> variants, final SuiteSettings selection) {

@@ -1,10 +1,13 @@
 package io.fizeau.bench.coordinator.plan;
 
+import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.RATES;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_SUITES;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKey;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.fork.fixture.IterationExtension;
 import io.fizeau.bench.fork.load.Arrivals;
@@ -15,6 +18,7 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.suite.LoadModel;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 
 /** Translates the keys of a sweep into the settings of its first step. All methods throw {@link ExperimentException}. */
@@ -34,30 +38,44 @@ record SweepRequest(Experiment experiment) {
     }
 
     String initialRate() {
-        final String text = experiment.get(SWEEP_FROM);
+        final List<String> rates = experiment.get(RATES);
+        for (final String rate : rates) {
+            RATES.rejectIf(
+                    ExperimentException.attributeTo(RATES.name(), () -> Arrivals.parseOffered(rate))
+                            .hasSteps(),
+                    rate + " has steps, and a sweep needs a constant rate: use 'fizeau run'");
+            checkRange(RATES, rate);
+        }
+        if (!experiment.has(SWEEP_FROM)) {
+            return rates.stream()
+                    .min(Comparator.comparingDouble(Arrivals::parseRate))
+                    .orElse(ExperimentKeys.DEFAULT_INITIAL_RATE);
+        }
+        checkRange(SWEEP_FROM, experiment.get(SWEEP_FROM));
+        return experiment.get(SWEEP_FROM);
+    }
+
+    private static void checkRange(final ExperimentKey<?> key, final String text) {
         final double ratePerSecond;
         try {
             ratePerSecond = Arrivals.parseRate(text);
         } catch (final TransportException e) {
-            throw new ExperimentException(SWEEP_FROM.name(), "--from: " + e.getMessage());
+            throw new ExperimentException(key.name(), key.option() + ": " + e.getMessage());
         }
         final double maxPerSecond = SuitePlanner.maxRatePerSecond(Duration.ofSeconds(1));
-        SWEEP_FROM.rejectIf(
+        key.rejectIf(
                 !(ratePerSecond > 0) || ratePerSecond > maxPerSecond,
                 text + " is out of range: it must be more than 0 and at most " + NumberFormats.plain(maxPerSecond)
                         + " messages per second");
-        return text;
     }
 
     void checkJmh() {
         for (final String argument : experiment.jmh()) {
-            if (ITERATION_OPTIONS.contains(argument)
-                    || argument.startsWith("arrivals=")
-                    || argument.startsWith(IterationExtension.PARAM + '=')) {
+            if (ITERATION_OPTIONS.contains(argument) || argument.startsWith(IterationExtension.PARAM + '=')) {
                 throw new ExperimentException(
                         ExperimentYaml.JMH,
                         "JMH's " + argument
-                                + " is not supported in a sweep: it chooses the warm-up itself, and has --time and --arrivals");
+                                + " is not supported in a sweep: it chooses the warm-up itself, and has --time");
             }
         }
     }

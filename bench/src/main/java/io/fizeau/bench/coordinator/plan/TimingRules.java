@@ -13,10 +13,12 @@ import io.fizeau.bench.fork.fixture.Priming;
 import io.fizeau.bench.fork.fixture.TrialSettings;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.protocol.ServiceTime;
+import io.fizeau.bench.protocol.WorkerPool;
 import io.fizeau.bench.suite.SuiteTimes;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.core.registry.ConfiguredTransport;
+import io.fizeau.results.run.OfferedRate;
 import io.fizeau.results.run.TuningStage;
 import io.fizeau.results.run.WorkloadLabel;
 import io.fizeau.results.slo.SloLimit;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
@@ -48,7 +51,7 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
     /** The limit of the adaptive warm-up, as a multiple of the fixed warm-up. */
     private static final long WARM_UP_LIMIT_FACTOR = 10;
 
-    /** Replaces it if the handler blocks. A library's thread pool then competes with the compilers for the CPUs. */
+    /** Replaces it if the handler blocks or has workers. A thread pool then competes with the compilers for the CPUs. */
     private static final long BLOCKING_WARM_UP_LIMIT_FACTOR = 40;
 
     /** The time up to which an iteration is lengthened to cover a whole trace. */
@@ -96,11 +99,13 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
                         ? Collections.max(List.of(warmUp, DEFAULT_TIME)).multipliedBy(warmUpLimitFactor(row))
                         : Duration.ZERO,
                 count,
-                measurementTime(
-                        row,
-                        path,
-                        needs,
-                        (long) (isScreened(row) ? benchmark.settings().rounds() : row.rounds()) * count),
+                inWholePeriods(
+                        measurementTime(
+                                row,
+                                path,
+                                needs,
+                                (long) (isScreened(row) ? benchmark.settings().rounds() : row.rounds()) * count),
+                        row.params()),
                 IterationExtension.limit(row.params()),
                 needs,
                 isBlock);
@@ -130,6 +135,13 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
         return atLeast(path.hasChangingRate() ? path.representativeTime(time) : time, minBlock);
     }
 
+    /** Rounds a time up to whole periods of a row's steps. A part of one would end with a backlog that has had no time to drain. */
+    private static Duration inWholePeriods(final Duration time, final Map<String, String> params) {
+        return OfferedRate.stepsOf(params)
+                .map(rate -> Duration.ofNanos(rate.periodNs() * Math.ceilDiv(time.toNanos(), rate.periodNs())))
+                .orElse(time);
+    }
+
     private static boolean isScreened(final PlannedRow row) {
         return TuningStage.SCREENING.includes(row.params());
     }
@@ -150,12 +162,13 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
         return limit.sampleTime(
                 rate == null
                         ? 1e9 / (double) path.roundTrip().plus(LOCAL_ROUND_TRIP).toNanos()
-                        : Arrivals.parseRate(rate));
+                        : Arrivals.parseOffered(rate).meanPerSecond());
     }
 
     private static long warmUpLimitFactor(final PlannedRow row) {
-        return ServiceTime.parse(row.params().getOrDefault("service", TrialSettings.NO_SERVICE_TIME))
-                        .isBlocking()
+        return WorkerPool.workerCount(row.params()) > 0
+                        || ServiceTime.parse(row.params().getOrDefault("service", TrialSettings.NO_SERVICE_TIME))
+                                .isBlocking()
                 ? BLOCKING_WARM_UP_LIMIT_FACTOR
                 : WARM_UP_LIMIT_FACTOR;
     }
@@ -180,11 +193,13 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
      *
      * @param planned the timing that {@code fizeau run} would give the row.
      * @param user JMH's options on the command line.
+     * @param params the row's parameters.
      */
     public static ForkTiming underPlainJmh(
             final ForkTiming planned,
             final Options user,
             final BenchmarkListEntry annotations,
+            final Map<String, String> params,
             final boolean hasChangingRate) {
         final IterationTimes preferred = planned.needs().preferred();
         final int warmUpCount = user.getWarmupIterations()
@@ -202,9 +217,13 @@ public record TimingRules(SelectedBenchmark benchmark, Options options, Duration
                 Duration.ZERO,
                 user.getMeasurementIterations()
                         .orElse(annotations.getMeasurementIterations().orElse(Defaults.MEASUREMENT_ITERATIONS)),
-                timeOr(
-                        user.getMeasurementTime(),
-                        hasChangingRate ? planned.measurementTime() : atLeast(measurement, preferred.measurement())),
+                inWholePeriods(
+                        timeOr(
+                                user.getMeasurementTime(),
+                                hasChangingRate
+                                        ? planned.measurementTime()
+                                        : atLeast(measurement, preferred.measurement())),
+                        params),
                 planned.extensionLimit(),
                 planned.needs(),
                 false);

@@ -11,6 +11,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.WHY;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
 import io.fizeau.bench.coordinator.experiment.ExperimentException;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentValidation;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.hosts.SlurmJob;
@@ -137,6 +138,7 @@ public final class Pipeline {
                             folder,
                             outcome,
                             plan.isSweep() ? List.of() : experiment.get(SLO),
+                            plan.isSweep() ? List.of() : experiment.get(ExperimentKeys.NEEDS),
                             !context.dispatch().expectsHeartbeat());
                     listener.onReport(plan);
                     return status;

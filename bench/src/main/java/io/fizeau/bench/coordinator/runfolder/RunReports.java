@@ -35,6 +35,7 @@ public final class RunReports {
      * Prints the results, and returns the exit status.
      *
      * @param limits the latency limits to check a complete run against; may be empty.
+     * @param needs the guarantees to check it against; may be empty.
      * @param writesHtml false on a remote client, because the coordinator writes the report from the files that it fetches.
      */
     public static int report(
@@ -42,6 +43,7 @@ public final class RunReports {
             final RunFolder runFolder,
             final RunOutcome outcome,
             final List<SloLimit> limits,
+            final List<String> needs,
             final boolean writesHtml) {
         final Path folder = runFolder.path();
         Optional<RunResults> results = Optional.empty();
@@ -67,8 +69,8 @@ public final class RunReports {
         results.filter(any -> writesHtml).ifPresent(runResults -> write(runResults, out));
         final int status =
                 results.map(runResults -> runResults.exitStatus(out::println)).orElse(ExitStatus.FAILED);
-        final int sloStatus = results.filter(any -> !limits.isEmpty())
-                .map(runResults -> runResults.checkLimits(limits, out::print))
+        final int sloStatus = results.filter(any -> !limits.isEmpty() || !needs.isEmpty())
+                .map(runResults -> runResults.checkLimits(limits, needs, out::print))
                 .orElse(ExitStatus.OK);
         return status == ExitStatus.OK ? sloStatus : status;
     }

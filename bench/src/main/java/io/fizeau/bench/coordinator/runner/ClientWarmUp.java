@@ -39,7 +39,7 @@ record ClientWarmUp(boolean isHttp2, boolean isSecure, boolean isOpenLoop) {
 
     static ClientWarmUp of(final PlannedRow row, final ConfiguredTransport transport) {
         return new ClientWarmUp(
-                transport.settings().get(HttpClientOptions.HTTP2),
+                HttpClientOptions.isHttp2(transport.settings()),
                 HttpUrl.parse(transport.settings().get(HttpClientOptions.URL)).isSecure(),
                 row.params().containsKey(Params.RATE));
     }
@@ -72,7 +72,7 @@ record ClientWarmUp(boolean isHttp2, boolean isSecure, boolean isOpenLoop) {
         TransportSpec client = TransportSpec.parse(HttpClientOptions.NAME)
                 .with(
                         HttpClientOptions.URL.name(),
-                        new HttpUrl(isSecure, "", ManagedProcess.HOST, ManagedProcess.PORT, "/").toString())
+                        new HttpUrl(false, isSecure, "", ManagedProcess.HOST, ManagedProcess.PORT, "/").toString())
                 .with(HttpClientOptions.HTTP2.name(), Boolean.toString(isHttp2))
                 .with(RequestOptions.TIMEOUT.name(), "30s")
                 .with(

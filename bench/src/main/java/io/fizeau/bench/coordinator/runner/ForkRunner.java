@@ -296,13 +296,14 @@ public final class ForkRunner implements ForkLauncher, AutoCloseable {
     RunningFork launchWarm(
             final PlannedRow row,
             final Path directory,
+            final int round,
             final int iterations,
             final Consumer<IterationResult> measurements) {
         final Options options = options(
                         row,
                         directory,
                         iterations,
-                        0,
+                        round,
                         notes.file(),
                         List.of(HarnessProperty.STEPS.option(directory)),
                         false)

@@ -232,8 +232,8 @@ final class SuiteTestbed implements Testbed {
     }
 
     @Override
-    public Optional<WarmSearch> warmSearch(final RunFolder folder, final PlannedRow row) {
-        return Optional.of(new WarmFork(fork -> newRunner(row.variant(), _ -> fork, folder)));
+    public Optional<WarmSearch> warmSearch(final RunFolder folder, final PlannedRow row, final int round) {
+        return Optional.of(new WarmFork(fork -> newRunner(row.variant(), _ -> fork, folder), link, round));
     }
 
     private ForkRunner newRunner(

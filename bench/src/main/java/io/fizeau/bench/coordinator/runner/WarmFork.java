@@ -2,7 +2,9 @@ package io.fizeau.bench.coordinator.runner;
 
 import io.fizeau.bench.agent.JitCompilers;
 import io.fizeau.bench.common.pin.CoreToCoreLatency;
+import io.fizeau.bench.common.workload.ReplayTrace;
 import io.fizeau.bench.coordinator.experiment.Params;
+import io.fizeau.bench.coordinator.link.RunLink;
 import io.fizeau.bench.coordinator.plan.ForkPlan;
 import io.fizeau.bench.coordinator.plan.ForkTiming;
 import io.fizeau.bench.coordinator.runfolder.JmhJson;
@@ -11,9 +13,11 @@ import io.fizeau.bench.engine.ForkOutcome;
 import io.fizeau.bench.engine.JobControl;
 import io.fizeau.bench.engine.MemoizedResults;
 import io.fizeau.bench.engine.PlannedRow;
+import io.fizeau.bench.fork.fixture.OpenLoopParams;
 import io.fizeau.bench.fork.load.Arrivals;
 import io.fizeau.bench.protocol.ForkFiles;
 import io.fizeau.bench.protocol.SweepStep;
+import io.fizeau.results.run.ForkImpact;
 import io.fizeau.results.run.Notes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +33,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.IterationResult;
 
-/** The fork of a warm search. A failure or a finding ends it, and the next step starts another. Used by one thread. */
+/** The fork of a warm search. A failure or a fault ends it, and the next step starts another. Used by one thread. */
 final class WarmFork implements WarmSearch {
     /** A longer search goes on in a new fork. */
     static final int MAX_STEPS = 64;
@@ -37,10 +41,14 @@ final class WarmFork implements WarmSearch {
     /** Each wake-up of this process can preempt a measuring thread. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
+    private static final Duration MAX_GAP = Duration.ofSeconds(1);
     private static final Duration MAX_JIT_WAIT = Duration.ofMillis(500);
     private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(2);
 
     private final Function<ForkPlan, ForkRunner> runners;
+    private final RunLink link;
+    private final int round;
+    private int stepCount; // over all sessions; written by runStep
     private @Nullable Session session; // written by runStep and close
 
     /** A running fork, which has measured its first steps. */
@@ -52,11 +60,11 @@ final class WarmFork implements WarmSearch {
         private final double firstRatePerSecond;
         private int stepCount; // written by step
 
-        Session(final ForkRunner runner, final PlannedRow row) {
+        Session(final ForkRunner runner, final PlannedRow row, final int round) {
             this.runner = runner;
             this.directory = runner.newDirectory();
             this.firstRatePerSecond = rate(row);
-            this.fork = runner.launchWarm(row, directory, 2 * (MAX_STEPS + 1), iterations::add);
+            this.fork = runner.launchWarm(row, directory, round, 2 * (MAX_STEPS + 1), iterations::add);
         }
 
         ForkOutcome step(final PlannedRow row, final ForkTiming timing, final Instant startedAt) {
@@ -110,9 +118,13 @@ final class WarmFork implements WarmSearch {
                     outcome.endedAt());
         }
 
-        /** The fork's timeouts allow for the gaps of its first rate. */
+        /** The fork's timeouts allow for short gaps, and for those of its first rate. */
         boolean canRun(final PlannedRow row) {
-            return stepCount < MAX_STEPS && rate(row) >= firstRatePerSecond && !fork.awaitExit(Duration.ZERO);
+            final boolean hasShortGaps = ReplayTrace.rowCountOf(row.params()).isEmpty()
+                    && OpenLoopParams.of(row.params()).arrivals().maxIntervalNs() <= MAX_GAP.toNanos();
+            return stepCount < MAX_STEPS
+                    && (rate(row) >= firstRatePerSecond || hasShortGaps)
+                    && !fork.awaitExit(Duration.ZERO);
         }
     }
 
@@ -120,8 +132,12 @@ final class WarmFork implements WarmSearch {
      * Starts no process yet.
      *
      * @param runners creates the runner of a fork with the given plan, which this closes.
+     * @param link is reset and checked for each step; the caller keeps ownership.
+     * @param round the zero-based round, which determines the seeds.
      */
-    WarmFork(final Function<ForkPlan, ForkRunner> runners) {
+    WarmFork(final Function<ForkPlan, ForkRunner> runners, final RunLink link, final int round) {
+        this.link = link;
+        this.round = round;
         this.runners = runners;
     }
 
@@ -142,13 +158,17 @@ final class WarmFork implements WarmSearch {
     public ForkOutcome runStep(final PlannedRow row, final ForkPlan plan) {
         final ForkOutcome outcome = JobControl.repeatIfSuspended(() -> {
             final Instant startedAt = Instant.now();
-            if (session == null || !session.canRun(row)) {
+            if (session != null && !session.canRun(row)) {
                 close();
-                session = new Session(runners.apply(plan), row);
             }
-            return session.step(row, plan.timing(), startedAt);
+            link.beforeFork(row, round * MAX_STEPS + stepCount++);
+            if (session == null) {
+                session = new Session(runners.apply(plan), row, round);
+            }
+            return session.step(row, plan.timing(), startedAt).withNotes(link.afterFork());
         });
-        if (session != null && !outcome.findings().isEmpty()) {
+        if (session != null
+                && outcome.findings().stream().anyMatch(finding -> finding.impact() != ForkImpact.WARNING)) {
             session.fork.close(); // its report would repeat them in every step
         }
         return outcome.withNotes(Map.of(Notes.SHARED_FORK, "search"));

@@ -32,8 +32,8 @@ public interface Testbed extends AutoCloseable {
         throw new UnsupportedOperationException("this source has no rate to sweep");
     }
 
-    /** Returns the warm search of a planned row, which the caller closes; empty if every step needs a fresh fork. */
-    default Optional<WarmSearch> warmSearch(final RunFolder folder, final PlannedRow row) {
+    /** Returns the fork of a planned row in a zero-based round, which the caller closes; empty if every step needs a fresh fork. */
+    default Optional<WarmSearch> warmSearch(final RunFolder folder, final PlannedRow row, final int round) {
         return Optional.empty();
     }
 

@@ -38,6 +38,8 @@ final class RateSearch {
     /** The typical number of doublings in the ramp-up, for time estimates. */
     private static final int TYPICAL_DOUBLINGS = 9;
 
+    private static final int TYPICAL_DOUBLINGS_OF_HEADROOM = 3;
+
     private final double initialRatePerSecond;
     private final double maxRatePerSecond;
     private final double precision;
@@ -45,6 +47,7 @@ final class RateSearch {
     private final int forksAtLowerBound;
     private final TreeMap<Double, OutcomeCounts> countsByRate = new TreeMap<>();
     private double minRatePerSecond; // lowered by onSaturated
+    private int typicalDoublings = TYPICAL_DOUBLINGS; // written by expectLimitNear
     private int stepCount; // written by onOutcome
     private double currentRate = Double.NaN; // The bisection rate that needs more steps. Written by nextRate.
 
@@ -136,6 +139,12 @@ final class RateSearch {
         minRatePerSecond = Math.min(minRatePerSecond, Math.max(1, MIN_FRACTION_OF_SATURATED_RATE * ratePerSecond));
     }
 
+    /** Declares that the limit matters even below a rate that the user requires, and is probably not far above it. */
+    void expectLimitNear(final double ratePerSecond) {
+        onSaturated(ratePerSecond);
+        typicalDoublings = TYPICAL_DOUBLINGS_OF_HEADROOM;
+    }
+
     /** Returns the current bounds of the maximum sustainable rate. */
     RateBracket bracket() {
         final double sustainedRate = lowerBound();
@@ -177,7 +186,7 @@ final class RateSearch {
             return missingForks(isRampingUp() ? Double.NaN : upperBound(), 1)
                     + missingForks(lowerBound(), forksAtLowerBound);
         }
-        final int rampUpSteps = isRampingUp() ? Math.max(1, TYPICAL_DOUBLINGS - countsByRate.size()) + stepsPerRate : 0;
+        final int rampUpSteps = isRampingUp() ? Math.max(1, typicalDoublings - countsByRate.size()) + stepsPerRate : 0;
         final double boundRatio =
                 isRampingUp() ? RAMP_UP_FACTOR : upperBound() / Math.max(lowerBound(), upperBound() / RAMP_UP_FACTOR);
         final double bisectionCount = Math.ceil(Math.log(Math.log(boundRatio) / Math.log1p(precision)) / Math.log(2));

@@ -23,17 +23,19 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The sweep of one row: its rate search, the confirmation, and its step durations. {@link SloCheck} judges each step. Not thread-safe. */
+/** The sweep of one row: the required rates, its rate search, the confirmation, and which steps share a fork. {@link SloCheck} judges each step. Not thread-safe. */
 final class RowSweep {
     private static final String RATE = "rate";
 
@@ -43,13 +45,19 @@ final class RowSweep {
 
     private static final int EXTENSION_FACTOR = 4;
 
+    /** The first candidate of a search seldom passes, because short steps miss rare pauses. */
+    private static final int TYPICAL_CONFIRMING_STEPS = 2 * SweepPlan.CONFIRMATION_FORKS;
+
     private final PlannedRow baseRow;
     private final SweepPlan plan;
     private final RateSearch search;
     private final Map<Double, Duration> extendedDurations = new HashMap<>();
     private final NavigableMap<Double, SloCheck> missesByRate = new TreeMap<>();
     private Optional<RateConfirmation> confirmation = Optional.empty(); // written by onStep
-    private boolean isWarm; // written by setWarm
+    private final Set<Double> ratesOfFork = new HashSet<>();
+    private int forkCount; // written by beginFork
+    private int requiredStepCount; // over all required rates; written by onRequiredStep
+    private int confirmingStepCount; // over all candidates; written by onConfirmingFork
     private int confirmingForkCount; // at the current rate; written by onConfirmingFork
 
     /** The notes of a fork, and its line of progress. */
@@ -59,31 +67,74 @@ final class RowSweep {
         this.baseRow = baseRow;
         this.plan = plan;
         this.search = plan.newSearch(baseRow);
-        this.isWarm = plan.searchesWarm();
     }
 
-    /** Returns the next rate to offer, or empty if the search has finished. */
+    /** Returns the next rate to offer, or empty if the sweep of this row has finished. A fork begins with the required rates. */
     OptionalDouble nextRate() {
+        return isRequiredNext() ? OptionalDouble.of(nextRequiredRate()) : nextSearchedRate();
+    }
+
+    private OptionalDouble nextSearchedRate() {
         return confirmation.map(RateConfirmation::nextRate).orElseGet(search::nextRate);
     }
 
-    /** Returns whether the bounds are still unknown. */
-    boolean isSearching() {
+    private double nextRequiredRate() {
+        return plan.requiredRates().get(requiredStepCount % plan.requiredRates().size());
+    }
+
+    private boolean isRequiredNext() {
+        return remainingRequiredSteps() > 0
+                && (requiredStepCount < forkCount * plan.requiredRates().size()
+                        || nextSearchedRate().isEmpty());
+    }
+
+    private int remainingRequiredSteps() {
+        return SweepPlan.CONFIRMATION_FORKS * plan.requiredRates().size() - requiredStepCount;
+    }
+
+    /** Announces a new client and server. */
+    void beginFork() {
+        forkCount++;
+        ratesOfFork.clear();
+    }
+
+    /**
+     * Returns whether the current client and server can run the next step. The first fork searches, and the others check its result.
+     * A check needs a fork that has not seen its rate, except that the last confirming fork also takes all later confirmations.
+     */
+    boolean continuesInFork() {
+        if (nextRate().isEmpty()) {
+            return false;
+        }
+        if (isRequiredNext()) {
+            return requiredStepCount < forkCount * plan.requiredRates().size();
+        }
+        return isSearching()
+                || (forkCount > 1 && !ratesOfFork.contains(nextRate().orElseThrow()))
+                || (confirmation.isPresent() && forkCount >= SweepPlan.CONFIRMATION_FORKS);
+    }
+
+    private boolean isSearching() {
         return confirmation.isEmpty() && search.isSearching();
     }
 
-    /** Sets whether the next steps share a warm JVM. */
-    void setWarm(final boolean sharesJvm) {
-        isWarm = sharesJvm;
-    }
-
     Duration estimateRemainingTime() {
-        final boolean needsConfirmation = plan.isConfirmed() && nextRate().isPresent();
+        if (nextRate().isEmpty()) {
+            return Duration.ZERO;
+        }
+        final int forks = plan.isConfirmed() || !plan.requiredRates().isEmpty()
+                ? SweepPlan.CONFIRMATION_FORKS
+                : 1 + plan.rounds();
+        final int confirmingSteps = plan.isConfirmed() && nextSearchedRate().isPresent()
+                ? Math.max(
+                        SweepPlan.CONFIRMATION_FORKS - confirmingForkCount,
+                        TYPICAL_CONFIRMING_STEPS - confirmingStepCount)
+                : 0;
         return plan.estimate(
                 baseRow,
+                Math.max(0, forks - forkCount),
                 search.remainingSteps(),
-                isWarm,
-                needsConfirmation ? SweepPlan.CONFIRMATION_FORKS - confirmingForkCount : 0);
+                confirmingSteps + remainingRequiredSteps());
     }
 
     PlannedRow rowAt(final double ratePerSecond) {
@@ -111,7 +162,7 @@ final class RowSweep {
         final long traceMs = (long)
                 Math.ceil(1_000 * ReplayTrace.rowCountOf(baseRow.params()).orElse(0) / ratePerSecond);
         final Duration step = Collections.max(List.of(
-                confirmation.isPresent()
+                confirmation.isPresent() || isRequiredNext()
                         ? plan.confirmationTime()
                         : extendedDurations.getOrDefault(ratePerSecond, plan.stepTime()),
                 // If no step has enough samples, the maximum or a lower percentile may still decide.
@@ -135,7 +186,26 @@ final class RowSweep {
      * @param row all forks at the rate.
      */
     Report onFork(final double ratePerSecond, final Run run, final Row row) {
-        return confirmation.isPresent() ? onConfirmingFork(ratePerSecond, run, row) : onStep(ratePerSecond, run, row);
+        final Report report;
+        if (isRequiredNext()) {
+            report = onRequiredStep(ratePerSecond, run, row);
+        } else {
+            report = confirmation.isPresent()
+                    ? onConfirmingFork(ratePerSecond, run, row)
+                    : onStep(ratePerSecond, run, row);
+            ratesOfFork.add(ratePerSecond);
+        }
+        return report;
+    }
+
+    /** All forks at a required rate run, whatever their outcomes. */
+    private Report onRequiredStep(final double ratePerSecond, final Run run, final Row row) {
+        final int count = requiredStepCount++ / plan.requiredRates().size() + 1;
+        final String text = "your rate " + count + '/' + SweepPlan.CONFIRMATION_FORKS + ": ";
+        if (count < SweepPlan.CONFIRMATION_FORKS) {
+            return new Report(Map.of(Notes.SWEEP_OUTCOME, "confirming"), text + latencyText(lastForks(row, 1)));
+        }
+        return confirmed(ratePerSecond, SloCheck.provisional(run, row, plan.limits()), count, text, row);
     }
 
     private static Row lastForks(final Row row, final int count) {
@@ -146,6 +216,7 @@ final class RowSweep {
     private Report onStep(final double ratePerSecond, final Run run, final Row row) {
         final SloCheck check = SloCheck.provisional(run, lastForks(row, 1), plan.limits());
         final Duration time = forkAt(ratePerSecond).timing().measuredTime();
+        final boolean isWarm = plan.searchesWarm() && (forkCount == 1 || isSearching());
         if (check.cause() == SloCause.SHORT_MEASUREMENT
                 && time.compareTo(ExperimentKeys.MAX_STEP_TIME) < 0
                 && sampleTime(ratePerSecond).isPresent()) {
@@ -166,26 +237,35 @@ final class RowSweep {
         return new Report(record(ratePerSecond, check), describe(check, row));
     }
 
-    /** Decides a confirmation after its last fork, or after one that did not sustain the rate. */
+    /** Decides a confirmation after its last step, or after one that fails alone. */
     private Report onConfirmingFork(final double ratePerSecond, final Run run, final Row row) {
-        final int forkCount = ++confirmingForkCount;
-        final String text = "confirmation " + forkCount + '/' + SweepPlan.CONFIRMATION_FORKS;
-        SloCheck check = SloCheck.provisional(run, lastForks(row, 1), List.of());
+        final int count = ++confirmingForkCount;
+        confirmingStepCount++;
+        final String text = "confirmation " + count + '/' + SweepPlan.CONFIRMATION_FORKS + ": ";
+        SloCheck check = SloCheck.provisional(run, lastForks(row, 1), plan.limits());
+        if (check.verdict() != SloVerdict.FAILS) {
+            check = SloCheck.provisional(run, lastForks(row, 1), List.of());
+        }
         if (check.verdict() == SloVerdict.MEETS) {
-            if (forkCount < SweepPlan.CONFIRMATION_FORKS) {
-                return new Report(Map.of(Notes.SWEEP_OUTCOME, "confirming"), text);
+            if (count < SweepPlan.CONFIRMATION_FORKS) {
+                return new Report(Map.of(Notes.SWEEP_OUTCOME, "confirming"), text + latencyText(lastForks(row, 1)));
             }
             // The search has selected its steps for passing, so the confirming forks must pass alone.
-            check = SloCheck.provisional(run, lastForks(row, forkCount), plan.limits());
+            check = SloCheck.provisional(run, lastForks(row, count), plan.limits());
         }
         if (check.verdict() == SloVerdict.MEETS) {
             check = SloCheck.provisional(run, row, plan.limits()); // the table prints the percentiles of all forks
         }
         confirmingForkCount = 0;
         confirmation.orElseThrow().onOutcome(StepOutcome.of(check));
+        return confirmed(ratePerSecond, check, count, text, row);
+    }
+
+    private Report confirmed(
+            final double ratePerSecond, final SloCheck check, final int stepCount, final String text, final Row row) {
         final Map<Note, String> notes = new HashMap<>(record(ratePerSecond, check));
-        notes.put(Notes.SWEEP_CONFIRMATION, Integer.toString(forkCount));
-        return new Report(notes, text + ": " + describe(check, row));
+        notes.put(Notes.SWEEP_CONFIRMATION, Integer.toString(stepCount));
+        return new Report(notes, text + describe(check, row));
     }
 
     /** Remembers why a rate was missed, and returns the notes of the check. */
@@ -199,10 +279,12 @@ final class RowSweep {
     /** Returns the outcome with its reason or, for a pass, with the latency of the rate's forks so far. */
     private static String describe(final SloCheck check, final Row row) {
         return StepOutcome.of(check).label()
-                + (check.verdict() == SloVerdict.MEETS
-                        ? ", p50 " + RowMetrics.value(row, Metrics.P50).text() + ", p99 "
-                                + RowMetrics.value(row, Metrics.P99).text()
-                        : ": " + check.reason());
+                + (check.verdict() == SloVerdict.MEETS ? ", " + latencyText(row) : ": " + check.reason());
+    }
+
+    private static String latencyText(final Row row) {
+        return "p50 " + RowMetrics.value(row, Metrics.P50).text() + ", p99 "
+                + RowMetrics.value(row, Metrics.P99).text();
     }
 
     /** Returns the current result for the manifest. The harness is its limit if it caused the miss of the next higher rate. */

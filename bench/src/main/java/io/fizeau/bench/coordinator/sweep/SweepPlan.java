@@ -1,7 +1,5 @@
 package io.fizeau.bench.coordinator.sweep;
 
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ARRIVALS;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PATH;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_DURATION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
@@ -10,6 +8,7 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
 
 import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.plan.ForkTiming;
 import io.fizeau.bench.coordinator.plan.Plan;
 import io.fizeau.bench.coordinator.plan.SuitePlan;
@@ -17,6 +16,7 @@ import io.fizeau.bench.coordinator.plan.SuitePlanner;
 import io.fizeau.bench.engine.PlannedRow;
 import io.fizeau.bench.engine.Schedule;
 import io.fizeau.bench.fork.load.Arrivals;
+import io.fizeau.bench.protocol.SweepStep;
 import io.fizeau.bench.suite.Suites;
 import io.fizeau.bench.suite.TransportSuites;
 import io.fizeau.results.compare.Verdict;
@@ -32,18 +32,20 @@ import java.util.List;
  *
  * @param rows one row per transport and message size, at the initial rate.
  * @param limits the response time SLOs; may be empty.
- * @param arrivals the arrival pattern.
+ * @param needs the labels of the required guarantees.
+ * @param requiredRates the rates per second at which the user needs a decision.
  * @param precision the target relative width of the search interval.
  * @param rounds the number of forks per rate.
  * @param stepTime the measurement time of a fork, unless a percentile needs more samples.
- * @param confirmationTime the measurement time of each fork that confirms a rate; zero without a limit on the tail.
- * @param searchesWarm whether the steps of a row share one client and server, and only its bounds get fresh forks.
+ * @param confirmationTime the measurement time of each step that confirms a rate; zero without a limit on the tail or a required rate.
+ * @param searchesWarm whether the steps of a row may share a client and a server.
  */
 public record SweepPlan(
         SuitePlan rows,
         List<SloLimit> limits,
         double initialRatePerSecond,
-        String arrivals,
+        List<String> needs,
+        List<Double> requiredRates,
         double precision,
         int rounds,
         Duration stepTime,
@@ -55,8 +57,8 @@ public record SweepPlan(
     /** The backlog that builds while the congestion window opens must have time to drain. */
     private static final int STEP_ROUND_TRIPS = 50;
 
-    /** The time of a warm step besides its measurement: its lead-in, its report, and the drain of an occasional overload. */
-    private static final Duration WARM_STEP_OVERHEAD = Duration.ofSeconds(1);
+    /** The time of a warm step besides its lead-in and its measurement: its report, and the drain of an occasional overload. */
+    private static final Duration WARM_STEP_OVERHEAD = Duration.ofMillis(750);
 
     /** Returns the configuration of a plan that {@link Plan#isSweep() is a sweep}. */
     public static SweepPlan of(final Plan plan) {
@@ -69,15 +71,22 @@ public record SweepPlan(
         final boolean followsLink =
                 experiment.isDefault(SWEEP_TIME) && linkTime.compareTo(experiment.get(SWEEP_TIME)) > 0;
         final Duration stepTime = followsLink ? linkTime : experiment.get(SWEEP_TIME);
-        final Duration confirmationTime = experiment.get(SLO).stream().anyMatch(SloLimit::isTail)
-                ? Collections.max(
-                        List.of(stepTime, experiment.get(SWEEP_DURATION).dividedBy(CONFIRMATION_FORKS)))
-                : Duration.ZERO;
+        final List<Double> requiredRates = experiment.get(ExperimentKeys.RATES).stream()
+                .map(Arrivals::parseRate)
+                .distinct()
+                .sorted()
+                .toList();
+        final Duration confirmationTime =
+                !requiredRates.isEmpty() || experiment.get(SLO).stream().anyMatch(SloLimit::isTail)
+                        ? Collections.max(
+                                List.of(stepTime, experiment.get(SWEEP_DURATION).dividedBy(CONFIRMATION_FORKS)))
+                        : Duration.ZERO;
         return new SweepPlan(
                 rows,
                 experiment.get(SLO),
                 Arrivals.parseRate(experiment.get(SWEEP_FROM)),
-                experiment.get(ARRIVALS),
+                experiment.get(ExperimentKeys.NEEDS),
+                requiredRates,
                 experiment.get(SWEEP_PRECISION),
                 experiment.get(SWEEP_ROUNDS),
                 stepTime,
@@ -85,17 +94,10 @@ public record SweepPlan(
                 searchesWarm(plan, rows));
     }
 
-    /**
-     * On a network, congestion control would remember an overload. A profiler may cover a whole fork, and another build may not know
-     * the protocol.
-     */
+    /** A profiler or a packet capture covers a whole fork, and another build may not know the protocol. */
     private static boolean searchesWarm(final Plan plan, final SuitePlan rows) {
         final Experiment experiment = plan.experiment();
-        return rows.link().isEmpty()
-                && !experiment.isRemote()
-                && !experiment.has(PATH)
-                && !plan.server().isExternal()
-                && plan.host().hostManifests().isEmpty()
+        return !experiment.get(ExperimentKeys.PCAP)
                 && !rows.sendsRequests()
                 && experiment.variants().stream()
                         .allMatch(variant -> variant.build().isEmpty())
@@ -115,34 +117,39 @@ public record SweepPlan(
         final Duration maxTime = rows.timing(row)
                 .atLeast(Collections.max(List.of(stepTime, confirmationTime)))
                 .measuredTime();
-        return new RateSearch(
+        final RateSearch search = new RateSearch(
                 initialRatePerSecond,
                 SuitePlanner.maxRatePerSecond(maxTime),
                 precision,
                 rounds,
                 isConfirmed() ? 0 : rounds);
+        if (!requiredRates.isEmpty()) {
+            search.expectLimitNear(requiredRates.getFirst());
+        }
+        return search;
     }
 
     /** Returns an a-priori estimate of the sweep's duration. */
     public Duration estimatedDuration() {
         return rows.rows().stream()
-                .map(row -> estimate(
-                        row, newSearch(row).remainingSteps(), searchesWarm, isConfirmed() ? CONFIRMATION_FORKS : 0))
+                .map(row -> new RowSweep(row, this).estimateRemainingTime())
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** Returns the expected duration of a row's steps and confirming forks. */
-    Duration estimate(final PlannedRow row, final int steps, final boolean isWarm, final int confirmingForks) {
+    /** Returns the expected duration of some of a row's forks and steps. Without a warm search, each step has a fork. */
+    Duration estimate(final PlannedRow row, final int forks, final int steps, final int confirmingSteps) {
         final ForkTiming timing = rows.timing(row);
-        final Duration overhead = rows.schedule().forkTime(row).minus(timing.measuredTime());
-        final Duration step = timing.atLeast(stepTime).measuredTime();
-        // The warm fork starts too, and the upper bound gets one fork.
-        final int freshSteps = isWarm ? 2 + (isConfirmed() ? 0 : rounds) : steps;
-        return overhead.plus(step)
-                .multipliedBy(freshSteps)
-                .plus(WARM_STEP_OVERHEAD.plus(step).multipliedBy(isWarm ? steps : 0))
-                .plus(overhead.plus(timing.atLeast(confirmationTime).measuredTime())
-                        .multipliedBy(confirmingForks));
+        return rows.schedule()
+                .forkTime(row)
+                .minus(timing.measuredTime())
+                .multipliedBy(searchesWarm ? forks : steps + confirmingSteps)
+                .plus(stepEstimate(timing, stepTime).multipliedBy(steps))
+                .plus(stepEstimate(timing, confirmationTime).multipliedBy(confirmingSteps));
+    }
+
+    private Duration stepEstimate(final ForkTiming timing, final Duration time) {
+        final Duration measured = timing.atLeast(time).measuredTime();
+        return searchesWarm ? measured.plus(SweepStep.leadIn(measured)).plus(WARM_STEP_OVERHEAD) : measured;
     }
 
     /** Returns the longest time that the rows measure if they are asked for the given one. */
@@ -155,6 +162,6 @@ public record SweepPlan(
 
     /** Returns whether longer forks confirm the result of each search. */
     public boolean isConfirmed() {
-        return !confirmationTime.isZero();
+        return limits.stream().anyMatch(SloLimit::isTail);
     }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Runs a rate sweep. Where it can, one transport after the other first searches with a warm client and server. Rounds follow. In each, every transport with an unfinished search runs one step in its own fork.
+ * Runs a rate sweep. In each round, every transport that has not finished starts one fork, for one step or for several.
  * The order is shuffled by the seed, so that a period of host noise does not bias one transport. Results are persisted
  * before the next fork starts. Not thread-safe.
  */
@@ -35,7 +35,8 @@ public final class SweepRunner {
     private final ProgressListener progress;
     private final GracefulShutdown shutdown;
     private final Map<PlannedRow, RowSweep> rowSweeps = new LinkedHashMap<>();
-    private int round; // written by run and searchWarm
+    private int round; // of the stored steps; written by run and searchWarm
+    private int forkRound; // determines the order and the seeds of the forks; written by run
 
     /**
      * Creates a sweep.
@@ -64,28 +65,18 @@ public final class SweepRunner {
      */
     public RunOutcome run(final RunFolder folder, final RunRecorder recorder) {
         recorder.onSweep(toManifestEntry(), Map.of());
-        for (final PlannedRow row : plan.executionOrder(unfinishedRows(), 0)) {
-            if (plan.searchesWarm() && !isStopped(recorder)) {
-                testbed.warmSearch(folder, row).ifPresent(search -> searchWarm(folder, recorder, row, search));
-            }
-            Objects.requireNonNull(rowSweeps.get(row)).setWarm(false);
-        }
         for (List<PlannedRow> unfinished = unfinishedRows();
                 !unfinished.isEmpty() && !isStopped(recorder);
                 unfinished = unfinishedRows()) {
-            final List<PlannedRow> order = plan.executionOrder(unfinished, round);
+            final List<PlannedRow> order = plan.executionOrder(unfinished, forkRound);
             for (int position = 0; position < order.size() && !isStopped(recorder); position++) {
-                runStep(
-                        folder,
-                        recorder,
-                        order.get(position),
-                        position,
-                        (row, fork) -> testbed.runStep(folder, row, fork, round));
+                runFork(folder, recorder, order.get(position), position);
             }
             if (!isStopped(recorder)) {
                 recorder.onRoundEnd();
             }
             round++;
+            forkRound++;
         }
         final long failedRowCount = rowSweeps.values().stream()
                 .filter(rowSweep -> rowSweep.result().sustainedPerSecond() == 0)
@@ -93,18 +84,30 @@ public final class SweepRunner {
         return new RunOutcome(!isStopped(recorder), recorder.writeError(), failedRowCount);
     }
 
+    private void runFork(
+            final RunFolder folder, final RunRecorder recorder, final PlannedRow baseRow, final int position) {
+        Objects.requireNonNull(rowSweeps.get(baseRow)).beginFork();
+        final Optional<WarmSearch> search =
+                plan.searchesWarm() ? testbed.warmSearch(folder, baseRow, forkRound) : Optional.empty();
+        if (search.isPresent()) {
+            searchWarm(folder, recorder, baseRow, search.get());
+        } else {
+            runStep(folder, recorder, baseRow, position, (row, fork) -> testbed.runStep(folder, row, fork, forkRound));
+        }
+    }
+
     /** Each step has a round of its own, so that no comparison pairs it with that of another row. */
     private void searchWarm(
             final RunFolder folder, final RunRecorder recorder, final PlannedRow baseRow, final WarmSearch search) {
         final RowSweep rowSweep = Objects.requireNonNull(rowSweeps.get(baseRow));
         try (search) {
-            PlannedRow last = baseRow;
-            while (rowSweep.isSearching() && !isStopped(recorder)) {
+            PlannedRow last;
+            do {
                 last = rowSweep.rowAt(rowSweep.nextRate().orElseThrow());
                 runStep(folder, recorder, baseRow, 0, search::runStep);
                 recorder.onRoundEnd();
                 round++;
-            }
+            } while (rowSweep.continuesInFork() && !isStopped(recorder));
             final Optional<ForkOutcome> failure = isStopped(recorder) ? Optional.empty() : search.finish();
             if (failure.isPresent() && !isStopped(recorder)) {
                 recorder.add(last, round - 1, 1, failure.get());
@@ -162,6 +165,8 @@ public final class SweepRunner {
     private SweepResult toManifestEntry() {
         return new SweepResult(
                 plan.limits().stream().map(SloLimit::text).toList(),
+                plan.needs(),
+                plan.requiredRates(),
                 plan.initialRatePerSecond(),
                 plan.precision(),
                 plan.rounds(),

@@ -43,6 +43,18 @@ public enum Counter {
     HANDLER_WAIT(Metrics.HANDLER_WAIT),
     /** The mean time for which a thread is blocked in the handler; absent if each request has a thread, so that none waits for one. */
     HANDLER_BLOCKED(Metrics.fraction("server:handlerBlocked")),
+    /** The threads of the server's worker pool; absent without one, as are the next three. */
+    WORKERS("server:workers", "threads"),
+
+    /** The mean time in which a worker had a task. */
+    WORKERS_BUSY(Metrics.fraction("server:workersBusy")),
+
+    /** The mean time in which a worker had a task, but neither ran nor slept in the handler. */
+    WORKERS_STARVED(Metrics.fraction("server:workersStarved")),
+
+    /** The mean time of a task in the pool's queue, including the wake-up of its worker. */
+    WORKER_WAIT("server:workerWait", "ns"),
+
     /** The time in which the sending thread was runnable without a CPU, unless it had yielded to its library's threads. */
     CLIENT_RUN_QUEUE(Metrics.fraction("client:runQueue")),
     /** The same for the handler's thread. */
@@ -107,6 +119,12 @@ public enum Counter {
     RELAY_BUSY(LinkLoad.RELAY_BUSY),
     /** See {@link LinkLoad#LATE_TRANSFERS}. */
     LATE_TRANSFERS(LinkLoad.LATE_TRANSFERS),
+
+    /** See {@link LinkLoad#ADDED_DELAY}. */
+    ADDED_DELAY(LinkLoad.ADDED_DELAY),
+
+    /** The median latency of the largest size class, or else of all messages. It is derived from those. */
+    LARGE_MESSAGE_LATENCY("largest:latency", "ns"),
     /** See {@link LinkLoad#BYTES_PER_RTT}. */
     BYTES_PER_RTT(LinkLoad.BYTES_PER_RTT),
     /** See {@link LinkLoad#WINDOW}. */

@@ -16,6 +16,9 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** The fraction of the bytes to whose modelled transfer time the emulator added over 10%, or that among the largest messages if it is higher; absent without a delay. */
     public static final Metric LATE_TRANSFERS = Metrics.fraction("link:lateTransfers");
 
+    /** The time that the emulator added to those transfers; absent unless they are most. */
+    public static final Metric ADDED_DELAY = Metric.descriptive("link:addedDelay", "ns");
+
     /** The packets per message that the emulated link lost regardless of its load. */
     public static final Metric DROPS = Metric.descriptive("link:drops.norm", "#/op");
 
@@ -43,6 +46,8 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
     /** The {@link #UTILIZATION} from which the rate limit is the bottleneck. */
     public static final double FULL_UTILIZATION = 0.95;
 
+    private static final double MAX_ADDED_FRACTION = 0.1;
+
     /** Returns one of the metrics above. */
     public double get(final Metric metric) {
         return scores.applyAsDouble(metric.id());
@@ -63,8 +68,13 @@ public record LinkLoad(ToDoubleFunction<String> scores) {
         return !isFull() && get(RELAY_BUSY) > MAX_RELAY_BUSY;
     }
 
-    /** Returns whether the emulator added over 10% to most transfer times. That distorts a latency, but need not limit a rate. */
-    public boolean prolongsTransfers() {
-        return get(LATE_TRANSFERS) > MAX_LATE_TRANSFERS;
+    /**
+     * Returns whether the emulator added over 10% to most transfer times, and that is also over 10% of a latency. It need not limit a
+     * rate. A fork without {@link #ADDED_DELAY} is judged by the transfer times alone.
+     *
+     * @param latencyNs the median of the messages that make the largest transfers.
+     */
+    public boolean distorts(final double latencyNs) {
+        return get(LATE_TRANSFERS) > MAX_LATE_TRANSFERS && !(get(ADDED_DELAY) <= MAX_ADDED_FRACTION * latencyNs);
     }
 }

@@ -71,8 +71,8 @@ final class TransferMeter {
         }
         final long backlogNs = Math.max(0, endNs - startNs - serialisationNs);
         final double toleranceNs = LinkReport.DELAY_TOLERANCE * (delayNs + serialisationNs);
-        reads.add(admittedBytes, backlogNs > toleranceNs);
-        releases.add(releasedBytes, wakeUpErrorNs + backlogNs > toleranceNs);
+        reads.add(admittedBytes, backlogNs, toleranceNs);
+        releases.add(releasedBytes, wakeUpErrorNs + backlogNs, toleranceNs);
     }
 
     /** Returns the counters of the finished busy periods, as details of a {@link LinkReport}. */

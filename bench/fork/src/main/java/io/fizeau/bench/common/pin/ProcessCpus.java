@@ -15,6 +15,14 @@ import java.util.OptionalInt;
 public record ProcessCpus(
         OptionalInt cpu, CpuSet workerCpus, List<Integer> spareCpus, boolean isListed, CpuSet allowedCpus) {
 
+    /** Returns the affinity of a server's worker pool: the CPUs that the user has given it, or else all that no other thread is pinned to. */
+    public CpuSet poolCpus() {
+        if (cpu.isEmpty() || workerCpus.size() > 1) {
+            return workerCpus;
+        }
+        return spareCpus.isEmpty() ? allowedCpus : CpuSet.of().with(spareCpus);
+    }
+
     /**
      * Returns a new factory for the transport's threads.
      *

@@ -33,5 +33,17 @@ public enum UsageCounter {
     /** The number of those waits. */
     HANDLER_WAITS,
     /** The elapsed time, summed over the threads that block in the handler while later messages depend on them. */
-    HANDLER_THREAD_NS
+    HANDLER_THREAD_NS,
+
+    /** The tasks that the server's worker pool has run. */
+    WORKER_TASKS,
+
+    /** Their time in its queue. */
+    WORKER_WAIT_NS,
+
+    /** Their time on a worker. */
+    WORKER_BUSY_NS,
+
+    /** The CPU time of all workers. */
+    WORKER_CPU_NS
 }

@@ -4,6 +4,8 @@ import io.fizeau.core.error.TransportException;
 import io.fizeau.core.random.SplitMix64;
 import io.fizeau.results.document.NumberFormats;
 import io.fizeau.results.document.NumberParser;
+import io.fizeau.results.run.OfferedRate;
+import java.util.Optional;
 
 /**
  * An arrival process and its mean rate, which determine the intended send times. Immutable.
@@ -16,8 +18,10 @@ import io.fizeau.results.document.NumberParser;
  * @param burstSize the messages per burst for {@link ArrivalPattern#BURST}; otherwise 1.
  * @param ratePerSecond the mean rate, from {@link #MIN_RATE_PER_SECOND} to {@link #MAX_RATE_PER_SECOND}.
  * @param seed the seed for random intervals.
+ * @param steps the steps whose mean that rate is; empty if it is constant.
  */
-public record Arrivals(ArrivalPattern pattern, int burstSize, double ratePerSecond, long seed) {
+public record Arrivals(
+        ArrivalPattern pattern, int burstSize, double ratePerSecond, long seed, Optional<OfferedRate> steps) {
     /** The maximum rate: an interval of 1 ns, the clock's resolution. */
     public static final double MAX_RATE_PER_SECOND = 1e9;
 
@@ -45,6 +49,35 @@ public record Arrivals(ArrivalPattern pattern, int burstSize, double ratePerSeco
         if (burstSize < 1 || burstSize > MAX_BURST_SIZE) {
             throw TransportException.badRequest("arrivals=burst:" + burstSize + " must be from 1 to " + MAX_BURST_SIZE);
         }
+    }
+
+    /** Creates a process with a constant rate. */
+    public Arrivals(final ArrivalPattern pattern, final int burstSize, final double ratePerSecond, final long seed) {
+        this(pattern, burstSize, ratePerSecond, seed, Optional.empty());
+    }
+
+    /** Like {@link #parse(String, double, long)}, with a rate that may have steps. */
+    public static Arrivals parse(final String arrivals, final OfferedRate rate, final long seed) {
+        final Arrivals atPeak = parse(arrivals, rate.peakPerSecond(), seed);
+        return new Arrivals(
+                atPeak.pattern,
+                atPeak.burstSize,
+                rate.meanPerSecond(),
+                seed,
+                Optional.of(rate).filter(OfferedRate::hasSteps));
+    }
+
+    /**
+     * Parses a rate that may have steps, without a range check.
+     *
+     * @throws TransportException if the text is malformed.
+     */
+    public static OfferedRate parseOffered(final String text) {
+        return text.contains("/") || text.contains(";")
+                ? OfferedRate.parse(text)
+                        .orElseThrow(() -> TransportException.badRequest(
+                                "rate=" + text + " must be a rate such as 10k, or " + OfferedRate.STEPS_SYNTAX))
+                : OfferedRate.constant(parseRate(text));
     }
 
     /**
@@ -92,11 +125,21 @@ public record Arrivals(ArrivalPattern pattern, int burstSize, double ratePerSeco
             case BURST -> burstSize;
             case CONSTANT -> 1 + 1.0 / ConstantSchedule.DITHER_STEPS;
         };
-        return (long) Math.ceil(meanIntervals * NS_PER_SECOND / ratePerSecond);
+        return (long) Math.ceil(meanIntervals * NS_PER_SECOND / ratePerSecond)
+                + steps.map(OfferedRate::periodNs).orElse(0L);
+    }
+
+    /** Returns the rate of the fastest step, or else the constant one. */
+    public double peakPerSecond() {
+        return steps.map(OfferedRate::peakPerSecond).orElse(ratePerSecond);
     }
 
     /** Creates a send schedule for this process. */
     public SendSchedule newSchedule() {
+        return steps.isPresent() ? new StepSchedule(newScheduleAtMeanRate(), steps.get()) : newScheduleAtMeanRate();
+    }
+
+    private SendSchedule newScheduleAtMeanRate() {
         return switch (pattern) {
             case CONSTANT -> new ConstantSchedule(1, ratePerSecond);
             case BURST -> new ConstantSchedule(burstSize, ratePerSecond);

@@ -102,6 +102,7 @@ public final class ControlChannel {
     long corruptCount;
     long duplicateCount;
     long reorderedCount;
+    long overtakenCount;
     private long expiredCount;
     private long lastResponseId = -1;
 
@@ -379,6 +380,7 @@ public final class ControlChannel {
             duplicateCount = ControlFrame.duplicateCount(buffer, offset);
             reorderedCount = ControlFrame.reorderedCount(buffer, offset);
             expiredCount = ControlFrame.expiredCount(buffer, offset);
+            overtakenCount = ControlFrame.overtakenCount(buffer, offset);
         } else if (!isEchoedByServer) {
             return false; // the request came back without reaching the server
         }

@@ -5,6 +5,7 @@ import io.fizeau.bench.protocol.LoadSettings;
 import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.transport.ConnectionState;
+import io.fizeau.core.transport.Guarantee;
 import java.util.concurrent.TimeUnit;
 
 /** Checks that the transport of an {@link OpenLoop} has delivered what it guarantees. Used by the loop's thread. */
@@ -62,7 +63,28 @@ final class DeliveryVerifier {
             serverCorruptCount += server.corrupt();
             atServer = atServer.plus(new DeliveryCounts(0, server.duplicated(), server.reordered()));
         }
+        discountOvertaken();
+        checkDelivery(responseDelivery());
         checkDelivery(atServer);
+    }
+
+    /**
+     * Leaves only the reordering that the transport has caused. If it keeps the order, the client sees as many overtaken responses as
+     * the server's workers have sent.
+     */
+    private void discountOvertaken() {
+        long excess = 0;
+        for (final ResponseTracker tracker : connections.trackers) {
+            excess += tracker.reorderedCount;
+            tracker.reorderedCount = 0;
+        }
+        for (final OpenLoopConnection connection : connections.all) {
+            excess -= connection.controlChannel().overtakenCount;
+        }
+        connections.trackers.get(0).reorderedCount = connections.missingCount() == 0
+                        && settings.guarantees().has(Guarantee.ORDERED)
+                ? Math.abs(excess)
+                : Math.max(0, excess);
     }
 
     long serverCorruptCount() {
@@ -72,7 +94,8 @@ final class DeliveryVerifier {
     void checkLoss() {
         if (probeLoss() > 0) {
             awaitOvertakenResponses();
-            checkDelivery(DeliveryCounts.NONE);
+            discountOvertaken();
+            checkDelivery(responseDelivery());
         }
     }
 
@@ -114,12 +137,11 @@ final class DeliveryVerifier {
     }
 
     /** Checks every phase, because the counters of a warm-up phase or of a repeated fork are discarded. */
-    private void checkDelivery(final DeliveryCounts atServer) {
+    private void checkDelivery(final DeliveryCounts counts) {
         if (connections.corruptCount() + serverCorruptCount > 0) {
             context.peerMonitor().onDeliveryFault("the transport corrupts messages");
         } else {
-            connections.firstControlChannel().checkDelivery(responseDelivery());
-            connections.firstControlChannel().checkDelivery(atServer);
+            connections.firstControlChannel().checkDelivery(counts);
         }
     }
 

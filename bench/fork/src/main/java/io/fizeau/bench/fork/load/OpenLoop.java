@@ -10,6 +10,7 @@ import io.fizeau.bench.protocol.MessageCheck;
 import io.fizeau.core.error.TransportException;
 import io.fizeau.core.poll.PollLog;
 import io.fizeau.core.transport.SendStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
@@ -70,7 +71,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         this.arrivals = loopSettings.arrivals();
         this.sender = new PacedSender(
                 newSchedule(),
-                BenchProperties.stepDirectory().isPresent() ? Arrivals.MAX_RATE_PER_SECOND : ratePerSecond(),
+                BenchProperties.stepDirectory().isPresent() ? Arrivals.MAX_RATE_PER_SECOND : arrivals.peakPerSecond(),
                 loopSettings.deadlineNs(),
                 this::nowNs,
                 sink);
@@ -104,6 +105,19 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     public void setRate(final double ratePerSecond) {
         arrivals = new Arrivals(arrivals.pattern(), arrivals.burstSize(), ratePerSecond, arrivals.seed());
         sender.setSchedule(newSchedule());
+    }
+
+    /** Makes the next phases follow the rate's steps for a time, or else its mean. Has no effect on a constant rate. */
+    public void followSteps(final Optional<Duration> time) {
+        if (sender.schedule() instanceof StepSchedule schedule) {
+            schedule.setFlat(time.isEmpty());
+            sender.setPlannedDuration(time.map(Duration::toNanos).orElse(Long.MAX_VALUE));
+        }
+    }
+
+    /** Returns whether the offered rate has steps. */
+    public boolean hasSteps() {
+        return arrivals.steps().isPresent();
     }
 
     /** Preallocates the state for a phase of the given duration, so that the phase does not allocate. */
@@ -143,6 +157,9 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         requests.begin(phase, check);
         if (connections.sizeClasses != null) {
             connections.sizeClasses.reset();
+        }
+        if (connections.steps != null) {
+            connections.steps.reset();
         }
         if (perSize != null) {
             perSize.begin(phase, check);
@@ -297,6 +314,9 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
         final long totalStaleCount = connections.staleCount();
         replayedTrace()
                 .ifPresent(trace -> sender.discountBursts(trace, sender.accepted() + unsentCount, ratePerSecond()));
+        if (hasSteps()) {
+            sender.discountFinalSilence();
+        }
         sender.transientDelayNs += connections.trackers.stream()
                 .mapToLong(tracker -> tracker.standingQueue.pauseNs())
                 .max()
@@ -322,6 +342,21 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
                 ? List.of()
                 : connections.sizeClasses.drain(
                         counts.missing() > 0 ? counts.scheduled() : 0, loopSettings.deadlineNs());
+    }
+
+    /** Returns the response times of the last phase per step of its rate, as {@link #drainSizeClasses} does; empty for a constant rate. */
+    public List<StepRecorder.StepLatency> drainSteps(final OpenLoopCounts counts) {
+        if (connections.steps == null) {
+            return List.of();
+        }
+        sender.schedule().restart(phase);
+        return connections.steps.drain(
+                sender.schedule(), counts.missing() > 0 ? counts.scheduled() : 0, loopSettings.deadlineNs());
+    }
+
+    /** Returns the response times of the last phase over a period of its steps; empty for a constant rate. */
+    public List<StepRecorder.Point> course() {
+        return connections.steps == null ? List.of() : connections.steps.course();
     }
 
     /** Returns for how long the last phase had at least one message in flight. */

@@ -19,6 +19,7 @@ final class OpenLoopConnection extends LoadConnection {
     private final StallDetector stallDetector;
     private final ResponseTracker tracker;
     private final @Nullable SizeClassRecorder sizeClasses;
+    private final @Nullable StepRecorder steps;
     private final MessageContent content = new MessageContent();
     final AtomicLong staleCount = new AtomicLong(); // responses from earlier phases; never reset
     private @Nullable DeliveryLog deliveryLog; // written by the sending thread between phases; published by phaseState
@@ -28,6 +29,7 @@ final class OpenLoopConnection extends LoadConnection {
             final PhaseState phaseState,
             final ResponseTracker tracker,
             final @Nullable SizeClassRecorder sizeClasses,
+            final @Nullable StepRecorder steps,
             final int index) {
         super(context);
         this.index = index;
@@ -35,6 +37,7 @@ final class OpenLoopConnection extends LoadConnection {
         this.stallDetector = context.stallDetector();
         this.tracker = tracker;
         this.sizeClasses = sizeClasses;
+        this.steps = steps;
     }
 
     void logDeliveriesInto(final DeliveryLog log) {
@@ -71,6 +74,9 @@ final class OpenLoopConnection extends LoadConnection {
                     : tracker.onSharedResponse(index, sequence, intendedNs, nowNs);
             if (hasLatency && sizeClasses != null) {
                 sizeClasses.record(BenchmarkFrame.tag(buffer, offset), intendedNs, nowNs);
+            }
+            if (hasLatency && steps != null) {
+                steps.record(intendedNs, nowNs);
             }
             stallDetector.heartbeat(nowNs);
         }

@@ -19,6 +19,7 @@ final class OpenLoopConnections implements AutoCloseable {
     final List<ResponseTracker> trackers = new ArrayList<>();
     final PhaseState phaseState = new PhaseState();
     final @Nullable SizeClassRecorder sizeClasses;
+    final @Nullable StepRecorder steps;
 
     private final List<ReceiverThread> receivers = new ArrayList<>();
     private final ClientContext context;
@@ -38,6 +39,11 @@ final class OpenLoopConnections implements AutoCloseable {
         this.threadFactory = threadFactory;
         this.sender = sender;
         this.sizeClasses = SizeClassRecorder.of(settings.workload());
+        this.steps = loopSettings
+                .arrivals()
+                .steps()
+                .map(rate -> new StepRecorder(rate, sender::originNs))
+                .orElse(null);
     }
 
     /** Connects, in place of any earlier connections. Closes what it has opened if it fails. */
@@ -69,6 +75,9 @@ final class OpenLoopConnections implements AutoCloseable {
         while (trackers.size() < trackerCount) {
             trackers.add(new ResponseTracker(sender, trackerCount, loopSettings.connections()));
         }
+        if (steps != null) {
+            trackers.forEach(tracker -> tracker.standingQueue.expectSurges());
+        }
         if (loopSettings.isPerSize() && settings.guarantees().has(Guarantee.RELIABLE)) {
             trackers.get(0).judgeQueueInSendOrder();
         }
@@ -78,6 +87,7 @@ final class OpenLoopConnections implements AutoCloseable {
                     phaseState,
                     trackers.get(i % trackerCount),
                     sizeClasses,
+                    steps,
                     isShared ? i : OpenLoopConnection.ROUND_ROBIN));
         }
         LoadConnection.connectAll(

@@ -81,6 +81,20 @@ public final class PacedSender {
                 (int) Math.max(MIN_RING_CAPACITY, Math.min(MAX_RING_CAPACITY, maxInFlight))));
     }
 
+    SendSchedule schedule() {
+        return schedule;
+    }
+
+    /** Returns the time from which the schedule's offsets count. A delivering thread may call it for a response. */
+    long originNs() {
+        return startNs;
+    }
+
+    /** Treats the time from the last message to the planned end as one in which a queue drains. */
+    void discountFinalSilence() {
+        transientDelayNs += Math.max(0, Math.min(endOffsetNs, maxOverdueOffsetNs) - (lastIntendedNs - startNs));
+    }
+
     /** Replaces the schedule between two phases. */
     void setSchedule(final SendSchedule other) {
         schedule = other;

@@ -26,6 +26,7 @@ public final class StandingQueue {
     private static final long NO_SAMPLE = Long.MAX_VALUE;
 
     private final long[] minLatenciesNs = new long[BUCKETS]; // by intended send time
+    private boolean hasSurges; // written before the first phase
     private long originNs; // record writes this field and the following
     private int shift;
     private long arrivedCount;
@@ -38,6 +39,11 @@ public final class StandingQueue {
     /** Creates a detector at the start of a phase. */
     public StandingQueue() {
         reset();
+    }
+
+    /** Declares that a phase ends where its backlog must have drained. What is left then has grown, even if it is shrinking. */
+    void expectSurges() {
+        hasSurges = true;
     }
 
     /** Starts a phase. */
@@ -123,7 +129,8 @@ public final class StandingQueue {
         }
         final long queueNs = latencyNs - minFrom(0) - transientDelayNs;
         // A full queue has a constant delay too, but it drops messages. Recurring pauses would hide the growth.
-        final boolean mayBeConstantDelay = arrivedCount >= sentCount && secondLongestSilenceNs < MIN_PAUSE_NS;
+        final boolean mayBeConstantDelay =
+                !hasSurges && arrivedCount >= sentCount && secondLongestSilenceNs < MIN_PAUSE_NS;
         final long standingNs = mayBeConstantDelay ? Math.min(queueNs, growthNs(latencyNs, spanNs)) : queueNs;
         return Math.min(1, (double) Math.max(0, standingNs) / spanNs);
     }

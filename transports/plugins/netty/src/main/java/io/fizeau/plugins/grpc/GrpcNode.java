@@ -2,6 +2,7 @@ package io.fizeau.plugins.grpc;
 
 import com.google.common.util.concurrent.MoreExecutors;
 import io.fizeau.core.address.HostPort;
+import io.fizeau.core.transport.ConcurrentHandler;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Listener;
@@ -146,6 +147,9 @@ final class GrpcNode extends LoopNode {
         } else {
             final UnaryAcceptor acceptor = new UnaryAcceptor(this, listener, handler);
             builder.addTransportFilter(acceptor);
+            if (overlapsCalls() && handler instanceof ConcurrentHandler concurrent) {
+                concurrent.executor().ifPresent(builder::executor);
+            }
             if (applicationExecutor.isPresent() && grpc.ordersCalls()) {
                 builder.directExecutor().callExecutor(acceptor);
             }

@@ -96,6 +96,11 @@ public final class GrpcTransport extends OptionalTlsTransport {
     }
 
     @Override
+    public boolean takesExecutor(final Settings settings) {
+        return settings.get(RPC) == RpcType.UNARY && !settings.get(StandardOptions.ORDERED);
+    }
+
+    @Override
     protected boolean isInternal(final Settings settings) {
         return hasPool(settings) || super.isInternal(settings);
     }

@@ -63,6 +63,12 @@ final class ServerUnaryConnection extends RespondingConnection {
     }
 
     @Override
+    protected Responder takeRequest() {
+        final UnaryCall call = dispatchedCalls.remove();
+        return (buffer, offset, length) -> call.respond(new UnsafeBuffer(buffer, offset, length), new Metadata());
+    }
+
+    @Override
     protected void respondWithoutMessage() {
         final Metadata trailers = new Metadata();
         trailers.put(EchoService.NO_RESPONSE, "");

@@ -17,11 +17,13 @@ final class CheckedExchange extends Exchange {
     private String location = "";
     private boolean wasRefused;
     private boolean needsGrpcStatus;
+    private long contentBytes;
     private @Nullable String grpcFailure; // null until a status arrives
 
     CheckedExchange(final RequestTemplate template, final byte[] message, final long sendNs, final long timeoutNs) {
         this.template = template;
         this.message = message;
+        this.needsGrpcStatus = template.url.isGrpc();
         this.sendNs = sendNs;
         this.deadlineNs = sendNs + timeoutNs;
         this.unfinishedSearch = template.expectedText == null ? null : template.expectedText.newSearchProcessor();
@@ -40,7 +42,7 @@ final class CheckedExchange extends Exchange {
     @Override
     void onGrpcStatus(final CharSequence code) {
         if (grpcFailure == null || grpcFailure.isEmpty()) {
-            grpcFailure = GrpcOutcome.failure(code);
+            grpcFailure = GrpcCall.failure(code);
         }
     }
 
@@ -69,6 +71,7 @@ final class CheckedExchange extends Exchange {
 
     @Override
     void onContent(final ByteBuf content) {
+        contentBytes += content.readableBytes();
         if (unfinishedSearch != null && content.forEachByte(unfinishedSearch) >= 0) {
             unfinishedSearch = null;
         }
@@ -84,10 +87,13 @@ final class CheckedExchange extends Exchange {
             return "status " + status();
         }
         if (grpcFailure == null && needsGrpcStatus) {
-            return GrpcOutcome.NO_STATUS;
+            return GrpcCall.NO_STATUS;
         }
         if (grpcFailure != null && !grpcFailure.isEmpty()) {
             return grpcFailure;
+        }
+        if (template.url.isGrpc() && contentBytes < GrpcCall.PREFIX_BYTES) {
+            return "gRPC response without a message";
         }
         return unfinishedSearch == null ? "" : "body without the expected text";
     }

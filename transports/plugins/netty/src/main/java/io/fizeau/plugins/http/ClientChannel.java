@@ -190,7 +190,7 @@ abstract class ClientChannel<E extends Exchange> extends ChannelInboundHandlerAd
             return "the certificate is rejected (" + cause.getMessage() + "); --ca-file names the CAs to trust";
         }
         if (cause instanceof NotSslRecordException) {
-            return "the server does not speak TLS: use http://";
+            return "the server does not speak TLS: use http:// or grpc://";
         }
         return Objects.requireNonNullElse(cause.getMessage(), "closed by the server")
                 .replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");

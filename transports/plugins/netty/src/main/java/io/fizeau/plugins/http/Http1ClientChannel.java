@@ -134,7 +134,7 @@ final class Http1ClientChannel<E extends Exchange> extends ClientChannel<E> {
 
     /** Gateways and gRPC-Web pass the status on over HTTP/1.1. */
     private static void readGrpcStatus(final Exchange current, final HttpHeaders fields) {
-        final String code = fields.get(GrpcOutcome.STATUS);
+        final String code = fields.get(GrpcCall.STATUS);
         if (code != null) {
             current.onGrpcStatus(code);
         }

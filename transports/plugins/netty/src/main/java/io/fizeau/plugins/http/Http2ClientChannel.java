@@ -175,11 +175,11 @@ final class Http2ClientChannel<E extends Exchange> extends ClientChannel<E> {
                 if (exchange.isRedirect()) {
                     exchange.onRedirect(fields.get(HttpHeaderNames.LOCATION, "").toString());
                 }
-                if (GrpcOutcome.isGrpc(fields.get(HttpHeaderNames.CONTENT_TYPE, ""))) {
+                if (GrpcCall.isGrpc(fields.get(HttpHeaderNames.CONTENT_TYPE, ""))) {
                     exchange.onGrpcResponse();
                 }
             }
-            final CharSequence grpcStatus = fields.get(GrpcOutcome.STATUS);
+            final CharSequence grpcStatus = fields.get(GrpcCall.STATUS);
             if (exchange != null && grpcStatus != null) {
                 exchange.onGrpcStatus(grpcStatus);
             }

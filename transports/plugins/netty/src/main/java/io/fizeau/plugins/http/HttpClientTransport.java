@@ -33,7 +33,7 @@ public final class HttpClientTransport extends LoopTransport {
 
     @Override
     public String description() {
-        return "the client of any HTTP server, for --url";
+        return "the client of any HTTP or gRPC server, for --url";
     }
 
     @Override
@@ -59,7 +59,7 @@ public final class HttpClientTransport extends LoopTransport {
     @Override
     public Guarantees guarantees(final Settings settings) {
         final Guarantees loop = super.guarantees(settings);
-        return Guarantees.of(
+        final Guarantees plain = Guarantees.of(
                         loop.maxMessageBytes(),
                         Guarantee.CLIENT_ONLY,
                         Guarantee.FIXED_REQUEST,
@@ -69,6 +69,10 @@ public final class HttpClientTransport extends LoopTransport {
                         Guarantee.CROSSES_HOSTS,
                         Guarantee.ALLOCATES)
                 .with(loop.ioModel());
+        return settings.isExplicit(HttpClientOptions.URL)
+                        && HttpUrl.parse(settings.get(HttpClientOptions.URL)).isSecure()
+                ? plain.with(Guarantee.ENCRYPTED).with(Guarantee.AUTHENTICATED)
+                : plain;
     }
 
     @Override
@@ -107,13 +111,23 @@ public final class HttpClientTransport extends LoopTransport {
                 url.isManaged() == ManagedProcess.isConfigured(settings),
                 url.isManaged()
                         ? url + " has {port}, so it needs a command that starts the server"
-                        : "with a command, the URL must have {port}, as in http://{host}:{port}" + url.target());
+                        : "with a command, the URL must have {port}, as in " + url.scheme() + "://{host}:{port}"
+                                + url.target());
         require(
                 url.isSecure() || !settings.isExplicit(HttpClientOptions.CA_FILE),
-                "a CA file has no effect without an https URL");
+                "a CA file has no effect without an https or grpcs URL");
         require(
-                settings.get(HttpClientOptions.HTTP2) || settings.get(RequestOptions.STREAMS) == 1,
+                HttpClientOptions.isHttp2(settings) || settings.get(RequestOptions.STREAMS) == 1,
                 "--streams requires --http2");
+        if (url.isGrpc()) {
+            require(
+                    url.target().matches("(/[^/?]+){2,}"),
+                    "a gRPC URL must end with the service and the method, as in /pkg.Orders/Get");
+            require(
+                    !settings.isExplicit(HttpClientOptions.METHOD)
+                            && !settings.isExplicit(HttpClientOptions.EXPECT_STATUS),
+                    "--method and --expect-status do not apply to gRPC, where only the status OK is a success");
+        }
         final String method = settings.get(HttpClientOptions.METHOD);
         require(
                 method.matches("(?!CONNECT$)[A-Z-]*"),

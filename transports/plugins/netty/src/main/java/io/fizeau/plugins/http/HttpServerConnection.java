@@ -199,13 +199,23 @@ abstract class HttpServerConnection extends RespondingConnection {
 
     @Override
     protected final void respond(final DirectBuffer buffer, final int offset, final int length) {
-        respond(HttpResponseStatus.OK, copyTo(channel.alloc().ioBuffer(length), buffer, offset, length));
+        respond(unansweredStreams.pollInt(), buffer, offset, length);
+    }
+
+    @Override
+    protected final Responder takeRequest() {
+        final int streamId = unansweredStreams.pollInt();
+        return (buffer, offset, length) -> respond(streamId, buffer, offset, length);
+    }
+
+    private void respond(final int streamId, final DirectBuffer buffer, final int offset, final int length) {
+        respond(streamId, HttpResponseStatus.OK, copyTo(channel.alloc().ioBuffer(length), buffer, offset, length));
     }
 
     /** The responses of one iteration of the event loop share a flush. */
     @Override
     protected final void respondWithoutMessage() {
-        respond(HttpResponseStatus.NO_CONTENT, Unpooled.EMPTY_BUFFER);
+        respond(unansweredStreams.pollInt(), HttpResponseStatus.NO_CONTENT, Unpooled.EMPTY_BUFFER);
         if (!isFlushScheduled) {
             isFlushScheduled = true;
             channel.eventLoop().execute(() -> {
@@ -215,8 +225,7 @@ abstract class HttpServerConnection extends RespondingConnection {
         }
     }
 
-    private void respond(final HttpResponseStatus status, final ByteBuf content) {
-        final int streamId = unansweredStreams.pollInt();
+    private void respond(final int streamId, final HttpResponseStatus status, final ByteBuf content) {
         final int contentBytes = content.readableBytes();
         if (isClosing) {
             content.release();

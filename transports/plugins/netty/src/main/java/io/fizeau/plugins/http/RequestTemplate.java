@@ -59,16 +59,20 @@ final class RequestTemplate {
      */
     RequestTemplate(final HttpUrl url, final Settings options) {
         final String bodyFile = options.get(HttpClientOptions.BODY);
-        final HttpMethod method =
-                HttpMethod.valueOf(HttpClientOptions.method(options.get(HttpClientOptions.METHOD), bodyFile));
+        final HttpMethod method = url.isGrpc()
+                ? HttpMethod.POST
+                : HttpMethod.valueOf(HttpClientOptions.method(options.get(HttpClientOptions.METHOD), bodyFile));
         this.url = url;
-        this.isHttp2 = options.get(HttpClientOptions.HTTP2);
-        this.body = bodyFile.isEmpty() ? Unpooled.EMPTY_BUFFER : readBody(Path.of(bodyFile));
+        this.isHttp2 = HttpClientOptions.isHttp2(options);
+        final byte[] content = bodyFile.isEmpty() ? new byte[0] : readBody(Path.of(bodyFile));
+        this.body = constant(url.isGrpc() ? GrpcCall.frame(content) : content);
         this.head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, url.target(), readHeaders(options));
         if (!head.headers().contains(HttpHeaderNames.HOST)) {
             head.headers().set("Host", url.authority());
         }
-        if (body.isReadable()
+        if (url.isGrpc()) {
+            GrpcCall.addHeaders(head.headers());
+        } else if (body.isReadable()
                 || List.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH).contains(method)) {
             head.headers().set("Content-Length", body.readableBytes());
         }
@@ -115,13 +119,13 @@ final class RequestTemplate {
                 ByteBuffer.allocateDirect(bytes.length).put(bytes).flip()));
     }
 
-    private static ByteBuf readBody(final Path file) {
+    private static byte[] readBody(final Path file) {
         final String error = "the body " + file + " must be a readable file of at most " + UserFiles.MAX_MIB + " MiB";
         try {
             if (!Files.isRegularFile(file)) {
                 throw TransportException.badRequest(error);
             }
-            return constant(UserFiles.read(file));
+            return UserFiles.read(file);
         } catch (final IOException e) {
             throw TransportException.badRequest(error, e);
         }

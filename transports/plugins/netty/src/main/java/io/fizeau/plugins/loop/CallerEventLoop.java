@@ -7,6 +7,7 @@ import io.netty.channel.ManualIoEventLoop;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import io.netty.util.internal.ThreadExecutorMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -50,6 +51,18 @@ final class CallerEventLoop implements LoopDriver {
     @Override
     public int poll(final boolean mayBlock) {
         return run(isBlocking && mayBlock ? MAX_BLOCK_NS : NON_BLOCKING);
+    }
+
+    /** Netty clears a plain wake-up before it blocks, but it does not block while a task is queued. */
+    @Override
+    public void wakeUp() {
+        try {
+            if (isBlocking) {
+                eventLoop.execute(() -> {});
+            }
+        } catch (final RejectedExecutionException expected) {
+            // The node is closed.
+        }
     }
 
     @Override

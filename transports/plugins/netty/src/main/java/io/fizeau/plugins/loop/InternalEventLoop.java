@@ -47,6 +47,9 @@ final class InternalEventLoop implements LoopDriver {
     }
 
     @Override
+    public void wakeUp() {}
+
+    @Override
     public void runTasks() {}
 
     @Override

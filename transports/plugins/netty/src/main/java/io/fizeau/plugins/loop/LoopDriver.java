@@ -17,6 +17,9 @@ public sealed interface LoopDriver permits CallerEventLoop, InternalEventLoop {
      */
     int poll(boolean mayBlock);
 
+    /** Ends a wait of {@link #poll}. Thread-safe. */
+    void wakeUp();
+
     /** Runs the queued tasks, but no I/O. Does nothing inside an iteration, which runs them at its end. */
     void runTasks();
 

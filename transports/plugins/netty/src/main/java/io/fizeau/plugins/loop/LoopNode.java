@@ -93,6 +93,11 @@ public abstract class LoopNode extends CallbackNode {
     protected void beforeLoopCloses() {}
 
     @Override
+    public final void wakeUp() {
+        driver.wakeUp();
+    }
+
+    @Override
     protected final int pollLibrary(final boolean mayBlock) {
         return driver.poll(mayBlock);
     }

@@ -6,19 +6,28 @@ import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.ConnectionHandler;
 import io.fizeau.core.transport.Delivery;
 import io.fizeau.core.transport.SendStatus;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The server side of a transport without {@link io.fizeau.core.transport.Guarantee#DUPLEX}. Each dispatched message is a
  * request, and gets one response, in the order of dispatch. While it handles a request, the handler may send one message
- * in that response. Any other send is back-pressured.
+ * in that response, or {@linkplain #deferResponse defer} it. Any other send is back-pressured.
  */
 public abstract class RespondingConnection extends LoopConnection {
     // Written by the delivering thread. Any other thread only finds that it is not that thread.
     private @Nullable Thread handlingThread;
     // A request that the handler retries may already have its response.
     private boolean hasResponded;
+
+    private @Nullable Responder resumed; // written by the sending thread
+
+    /** Responds to one request with a message, which may be buffered until {@link #transmit}. */
+    protected interface Responder {
+        /** Copies the message. */
+        void respond(DirectBuffer buffer, int offset, int length);
+    }
 
     /** Creates a connection; register it with {@link LoopNode#add}. */
     protected RespondingConnection(final LoopNode node, final Address remoteAddress, final ConnectionHandler handler) {
@@ -27,6 +36,9 @@ public abstract class RespondingConnection extends LoopConnection {
 
     /** Responds to the oldest pending request with a message, which may be buffered until {@link #transmit}. */
     protected abstract void respond(DirectBuffer buffer, int offset, int length);
+
+    /** Removes the oldest pending request, and returns what responds to it later. */
+    protected abstract Responder takeRequest();
 
     /** Responds to the oldest pending request without a message. No call of {@link #transmit} follows. */
     protected abstract void respondWithoutMessage();
@@ -37,16 +49,32 @@ public abstract class RespondingConnection extends LoopConnection {
     }
 
     @Override
+    public final Runnable deferResponse() {
+        hasResponded = true;
+        final Responder responder = takeRequest();
+        return () -> resumed = responder;
+    }
+
+    @Override
     protected final SendStatus writability() {
-        return handlingThread == Thread.currentThread() && !hasResponded
+        return mayRespondInPlace() || (resumed != null && canRespond())
                 ? SendStatus.ACCEPTED
                 : SendStatus.BACK_PRESSURED;
     }
 
+    private boolean mayRespondInPlace() {
+        return handlingThread == Thread.currentThread() && !hasResponded;
+    }
+
     @Override
     protected final void append(final DirectBuffer buffer, final int offset, final int length) {
-        hasResponded = true;
-        respond(buffer, offset, length);
+        if (mayRespondInPlace()) {
+            hasResponded = true;
+            respond(buffer, offset, length);
+        } else {
+            Objects.requireNonNull(resumed).respond(buffer, offset, length);
+            resumed = null;
+        }
     }
 
     @Override

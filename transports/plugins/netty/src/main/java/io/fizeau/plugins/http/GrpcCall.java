@@ -1,13 +1,17 @@
 package io.fizeau.plugins.http;
 
 import io.grpc.Status;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
+import java.nio.ByteBuffer;
 
 /**
- * The outcome of a gRPC call that was sent as a plain HTTP request. A failed call has the HTTP status 200, so only the field
+ * A gRPC call as a plain HTTP/2 request, by gRPC's PROTOCOL-HTTP2.md. A failed call has the HTTP status 200, so only the field
  * {@code grpc-status} shows it. The field {@code grpc-message} is omitted, because it can quote a secret.
  */
-final class GrpcOutcome {
+final class GrpcCall {
     static final AsciiString STATUS = AsciiString.cached("grpc-status");
 
     /** The failure of a call that ended without that field, which gRPC's own clients report too. */
@@ -15,7 +19,27 @@ final class GrpcOutcome {
 
     private static final AsciiString CONTENT_TYPE = AsciiString.cached("application/grpc");
 
-    private GrpcOutcome() {}
+    /** The flag for compression and the length, which precede a message. */
+    static final int PREFIX_BYTES = 5;
+
+    private GrpcCall() {}
+
+    /** Returns an uncompressed message with its prefix. */
+    static byte[] frame(final byte[] message) {
+        return ByteBuffer.allocate(PREFIX_BYTES + message.length)
+                .put((byte) 0)
+                .putInt(message.length)
+                .put(message)
+                .array();
+    }
+
+    /** Adds the headers that a call must have, unless the user has set them. */
+    static void addHeaders(final HttpHeaders headers) {
+        if (!headers.contains(HttpHeaderNames.CONTENT_TYPE)) {
+            headers.set(HttpHeaderNames.CONTENT_TYPE, CONTENT_TYPE);
+        }
+        headers.set(HttpHeaderNames.TE, HttpHeaderValues.TRAILERS);
+    }
 
     /** Excludes {@code application/grpc-web}, whose trailers are part of the body. */
     static boolean isGrpc(final CharSequence contentType) {
