@@ -4,4 +4,5 @@ suites: openloop
 transports: [tcp-blocking, tcp-nio]
 rates: 150
 arrivals: poisson
-jmh: -p service=sleep:5ms -p connections=16,1000
+service: sleep:5ms
+connections: [16, 1000]

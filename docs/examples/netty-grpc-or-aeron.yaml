@@ -6,6 +6,7 @@ transports:
   - netty?wait=select
   - grpc
   - grpc?rpc=unary
+  - grpc?tls=true&rpc=unary&executor=application&wait=select
   - aeron-udp
 baseline: netty
 rounds: 5

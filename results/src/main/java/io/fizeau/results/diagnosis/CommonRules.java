@@ -112,6 +112,20 @@ final class CommonRules {
                                         + " for one, and the event loop is " + row.text(SERVER_BUSY) + " busy"));
     }
 
+    /** Applies if a pool has about one request of each connection, and no more are in flight: the protocol takes one at a time. */
+    static Optional<Diagnosis> busyConnections(final Evidence row) {
+        final double connections = row.get(Counter.CONNECTIONS);
+        final double atWorkersOrOnLink = row.get(Counter.WORKERS_BUSY) * row.get(Counter.WORKERS)
+                + row.sum(Counter.RTT) / row.get(MESSAGE_INTERVAL);
+        return Diagnosis.when(
+                row.load() == Load.SATURATING
+                        && atWorkersOrOnLink >= DOMINANT_LATENCY_FRACTION * connections
+                        && SATURATED * row.get(Counter.FLIGHT_TIME) / row.get(MESSAGE_INTERVAL) <= connections,
+                Bottleneck.CONNECTIONS,
+                "each of the " + Math.round(connections) + " has one request in flight, and the workers are "
+                        + row.text(Counter.WORKERS_BUSY) + " busy");
+    }
+
     /** Applies if a worker's time for a message dominates the latency. No counter of the event loop has that time. */
     static Optional<Diagnosis> workerTime(final Evidence row) {
         final double timeNs = row.get(Counter.WORKERS_BUSY) * row.get(Counter.WORKERS) * row.get(MESSAGE_INTERVAL);

@@ -236,6 +236,7 @@ public record Diagnosis(Bottleneck bottleneck, String evidence) {
             return new Diagnosis(Bottleneck.UNKNOWN, "no fork has the CPU time of its threads");
         }
         return first(rules(evidence), evidence)
+                .or(() -> CommonRules.busyConnections(evidence))
                 .orElseGet(() -> new Diagnosis(Bottleneck.UNKNOWN, CommonRules.busyText(evidence)));
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerSettingsTest {
     private static final ServerSettings SETTINGS =
-            new ServerSettings("7+4-5:2", "1", Optional.of(CpuSet.parse("0-3,8")), IdleMode.SLEEP, "constant:1ms");
+            new ServerSettings("7+4-5:2", "1", Optional.of(CpuSet.parse("0-3,8")), IdleMode.SLEEP, "constant:1ms", 16);
 
     @Test
     void shouldEncodeEverySettingByItsName() {

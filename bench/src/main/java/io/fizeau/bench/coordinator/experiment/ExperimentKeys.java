@@ -550,14 +550,14 @@ public final class ExperimentKeys {
             OptionGroup.SCHEDULE,
             ValueType.percentage(1, 50).withDefault(0.05),
             "PERCENT",
-            "continue the search until the maximum rate is known to within this percentage");
+            "continue the search until the maximum rate is known to within this percentage, which is 10% with --rates");
     public static final ExperimentKey<Integer> SWEEP_ROUNDS = register(
             "rounds",
             FOR_SWEEP,
             OptionGroup.SCHEDULE,
             ValueType.count(1, 20).withDefault(3),
             "N",
-            "the number of forks that must agree on a rate near the limit");
+            "the number of forks that must agree on a rate near the limit, which is 2 with --rates");
     public static final ExperimentKey<Duration> SWEEP_TIME = register(
             "time",
             FOR_SWEEP,

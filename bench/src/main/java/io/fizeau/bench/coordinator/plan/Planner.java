@@ -10,7 +10,6 @@ import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.PRESET;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.ROUNDS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SLO;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.STRICT;
-import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_FROM;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_PRECISION;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_ROUNDS;
 import static io.fizeau.bench.coordinator.experiment.ExperimentKeys.SWEEP_TIME;
@@ -138,7 +137,7 @@ public final class Planner {
                 decided = decided.with(ROUNDS, policy.rounds());
             }
         } else if (experiment.kind() == ExperimentKind.SWEEP) {
-            decided = decided.with(SWEEP_FROM, new SweepRequest(experiment).initialRate());
+            decided = new SweepRequest(experiment).withSearchSettings(decided);
             for (final ExperimentKey<?> key : List.of(SWEEP_PRECISION, SWEEP_ROUNDS, SWEEP_TIME)) {
                 decided = pinned(decided, key);
             }

@@ -24,6 +24,8 @@ import java.util.List;
 /** Translates the keys of a sweep into the settings of its first step. All methods throw {@link ExperimentException}. */
 record SweepRequest(Experiment experiment) {
     private static final List<String> ITERATION_OPTIONS = List.of("-wi", "-w", "-i", "-r");
+    private static final double DECISION_PRECISION = 0.1;
+    private static final int DECISION_ROUNDS = 2;
 
     /** Returns the selected suite. It must be an open loop with a rate, which needs no emulated link of its own. */
     String suite() {
@@ -35,6 +37,18 @@ record SweepRequest(Experiment experiment) {
                 suites.size() > 1 || !labels.containsAll(suites),
                 String.join(",", suites) + " cannot be swept: select one of " + String.join(", ", labels));
         return suites.isEmpty() ? TransportSuites.OPEN_LOOP.label() : suites.get(0);
+    }
+
+    /** Adds the settings that the user has left open. A decision needs only the first two digits of a headroom. */
+    Experiment withSearchSettings(final Experiment decided) {
+        Experiment result = decided.with(SWEEP_FROM, initialRate());
+        if (!experiment.get(RATES).isEmpty() && !experiment.has(ExperimentKeys.SWEEP_PRECISION)) {
+            result = result.with(ExperimentKeys.SWEEP_PRECISION, DECISION_PRECISION);
+        }
+        if (!experiment.get(RATES).isEmpty() && !experiment.has(ExperimentKeys.SWEEP_ROUNDS)) {
+            result = result.with(ExperimentKeys.SWEEP_ROUNDS, DECISION_ROUNDS);
+        }
+        return result;
     }
 
     String initialRate() {

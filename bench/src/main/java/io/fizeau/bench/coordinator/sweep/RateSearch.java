@@ -48,6 +48,8 @@ final class RateSearch {
     private final TreeMap<Double, OutcomeCounts> countsByRate = new TreeMap<>();
     private double minRatePerSecond; // lowered by onSaturated
     private int typicalDoublings = TYPICAL_DOUBLINGS; // written by expectLimitNear
+    private int maxBisectionSteps = MAX_STEPS; // written by expectLimitNear
+    private int bisectionStepCount; // written by onOutcome
     private int stepCount; // written by onOutcome
     private double currentRate = Double.NaN; // The bisection rate that needs more steps. Written by nextRate.
 
@@ -128,6 +130,7 @@ final class RateSearch {
 
     /** Records the outcome of a step, which may have shared a warm JVM with others. */
     void onOutcome(final double ratePerSecond, final StepOutcome outcome, final boolean isWarm) {
+        bisectionStepCount += isRampingUp() ? 0 : 1;
         final OutcomeCounts counts = countsByRate.computeIfAbsent(ratePerSecond, any -> new OutcomeCounts());
         counts.add(outcome);
         counts.warm += isWarm ? 1 : 0;
@@ -139,10 +142,11 @@ final class RateSearch {
         minRatePerSecond = Math.min(minRatePerSecond, Math.max(1, MIN_FRACTION_OF_SATURATED_RATE * ratePerSecond));
     }
 
-    /** Declares that the limit matters even below a rate that the user requires, and is probably not far above it. */
+    /** Declares that the limit matters even below a rate that the user requires, and is probably not far above it. Once a rate has passed, the bisection then gets no more steps than the whole search should take, so that mixed outcomes only widen the bracket. */
     void expectLimitNear(final double ratePerSecond) {
         onSaturated(ratePerSecond);
         typicalDoublings = TYPICAL_DOUBLINGS_OF_HEADROOM;
+        maxBisectionSteps = remainingSteps();
     }
 
     /** Returns the current bounds of the maximum sustainable rate. */
@@ -214,6 +218,9 @@ final class RateSearch {
         if (lowRate == 0) {
             final double halvedRate = countsByRate.firstKey() / RAMP_UP_FACTOR;
             return halvedRate < minRatePerSecond ? OptionalDouble.empty() : measure(halvedRate);
+        }
+        if (bisectionStepCount >= maxBisectionSteps) {
+            return repeatLowerBound();
         }
         final double lowestNotAllPassedRate = lowestNotAllPassed(lowRate);
         if (exceedsPrecision(lowRate, lowestNotAllPassedRate)) {

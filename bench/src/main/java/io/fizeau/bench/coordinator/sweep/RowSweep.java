@@ -134,7 +134,16 @@ final class RowSweep {
                 baseRow,
                 Math.max(0, forks - forkCount),
                 search.remainingSteps(),
+                typicalStepTime(),
                 confirmingSteps + remainingRequiredSteps());
+    }
+
+    /** Near a required rate, a step with only the fewest samples of a limited percentile seldom decides, and is then extended. */
+    private Duration typicalStepTime() {
+        final Duration sampleTime = plan.requiredRates().isEmpty() || !plan.isConfirmed()
+                ? Duration.ZERO
+                : sampleTime(plan.requiredRates().getFirst()).orElse(Duration.ZERO);
+        return Collections.max(List.of(plan.stepTime(), sampleTime.multipliedBy(EXTENSION_FACTOR)));
     }
 
     PlannedRow rowAt(final double ratePerSecond) {
@@ -234,7 +243,7 @@ final class RowSweep {
         if (plan.isConfirmed() && search.nextRate().isEmpty()) {
             confirmation = Optional.of(new RateConfirmation(search, plan.precision()));
         }
-        return new Report(record(ratePerSecond, check), describe(check, row));
+        return new Report(record(ratePerSecond, check), describe(check, lastForks(row, 1)));
     }
 
     /** Decides a confirmation after its last step, or after one that fails alone. */
@@ -276,7 +285,7 @@ final class RowSweep {
         return Map.of(Notes.SWEEP_OUTCOME, StepOutcome.of(check).label(), Notes.SWEEP_REASON, check.reason());
     }
 
-    /** Returns the outcome with its reason or, for a pass, with the latency of the rate's forks so far. */
+    /** Returns the outcome with its reason or, for a pass, with the latency of the given forks. */
     private static String describe(final SloCheck check, final Row row) {
         return StepOutcome.of(check).label()
                 + (check.verdict() == SloVerdict.MEETS ? ", " + latencyText(row) : ": " + check.reason());

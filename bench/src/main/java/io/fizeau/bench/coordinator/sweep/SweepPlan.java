@@ -137,13 +137,18 @@ public record SweepPlan(
     }
 
     /** Returns the expected duration of some of a row's forks and steps. Without a warm search, each step has a fork. */
-    Duration estimate(final PlannedRow row, final int forks, final int steps, final int confirmingSteps) {
+    Duration estimate(
+            final PlannedRow row,
+            final int forks,
+            final int steps,
+            final Duration timeOfStep,
+            final int confirmingSteps) {
         final ForkTiming timing = rows.timing(row);
         return rows.schedule()
                 .forkTime(row)
                 .minus(timing.measuredTime())
                 .multipliedBy(searchesWarm ? forks : steps + confirmingSteps)
-                .plus(stepEstimate(timing, stepTime).multipliedBy(steps))
+                .plus(stepEstimate(timing, timeOfStep).multipliedBy(steps))
                 .plus(stepEstimate(timing, confirmationTime).multipliedBy(confirmingSteps));
     }
 

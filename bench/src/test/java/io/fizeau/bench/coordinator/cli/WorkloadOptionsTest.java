@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkloadOptionsTest {
     @TempDir
@@ -41,6 +42,14 @@ class WorkloadOptionsTest {
                 "run --replay HOME/small.csv --speed 2 --rates 1k | --speed cannot be combined",
                 "sweep --replay HOME/small.csv --speed 2 | --speed cannot be combined",
                 "sweep --replay HOME/small.csv --arrivals poisson | the trace sets the send times",
+                "run --workers 1025 | from 1 to 1024",
+                "run --workers 4 --suites throughput | does not apply",
+                "run --service sleep | sleep:5ms",
+                "run --rates 1k/9s;4k | such as '1k/9s;4k/1s'",
+                "run --rates 1k/9s;1k/1s | steps of different rates",
+                "run --rates 1k/9s;4k/1s --replay HOME/small.csv | --replay",
+                "sweep --rates 1k/9s;4k/1s | steps",
+                "run --needs secret | encrypted",
                 "run --speed 2 | no effect without --replay",
                 "run --spread | no effect without --replay",
                 "run --replay HOME/small.csv --spread | have different times",
@@ -67,6 +76,45 @@ class WorkloadOptionsTest {
                         "  tcp-nio roundtrip 200 B requests, 4 KiB responses",
                         "  tcp-nio openloop 64 B 10k/s",
                         "  tcp-nio openloop 200 B requests, 4 KiB responses 10k/s");
+    }
+
+    @Test
+    void shouldPlanAWorkloadAlikeFromOptionsKeysAndJmhParameters() throws IOException {
+        String common = " --transports tcp-nio --suites openloop --seed 1";
+        Path file = Files.writeString(
+                home.resolve("e.yaml"),
+                "connections: 8\nservice: sleep:2ms\nworkers: 4\narrivals: [poisson, constant]");
+        String plan = dryRun("run " + file + common).plan();
+
+        assertThat(plan).contains("2 scenarios", "4 workers", "poisson");
+        assertThat(dryRun("run --connections 8 --service sleep:2ms --workers 4 --arrivals poisson,constant" + common)
+                        .plan())
+                .isEqualTo(plan);
+        assertThat(dryRun("run" + common
+                                + " -- -p connections=8 -p service=sleep:2ms -p workers=4 -p arrivals=poisson,constant")
+                        .plan()
+                        .lines()
+                        .filter(line -> line.startsWith("  ")))
+                .containsExactlyElementsOf(
+                        plan.lines().filter(line -> line.startsWith("  ")).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "sweep"})
+    void shouldTakeOneFileForARunAndASweep(String command) throws IOException {
+        Path file = Files.writeString(
+                home.resolve("e.yaml"),
+                "suites: openloop\ntransports: tcp-nio,tls-nio\nrates: 2k\nworkers: 4\nslo: p99=20ms\nneeds: encrypted"
+                        + "\nprecision: 10%");
+
+        assertThat(dryRun(command + ' ' + file).plan()).contains("2k/s");
+    }
+
+    @Test
+    void shouldMeasureWholePeriodsOfASurge() {
+        assertThat(dryRun("run --transports tcp-nio --suites openloop --rates 1k/9s;4k/1s -- -r 12s")
+                        .plan())
+                .contains("1 x 20 s measurement");
     }
 
     @Test

@@ -22,7 +22,7 @@ class PlanTest {
     @Test
     void shouldSelectTheArrivalsOfASweepUnlessTheyAreTheDefault() {
         assertThat(selectedParams(Experiment.ofSweep())).isEmpty();
-        assertThat(selectedParams(Experiment.ofSweep().with(ExperimentKeys.ARRIVALS, "poisson")))
+        assertThat(selectedParams(Experiment.ofSweep().with(ExperimentKeys.ARRIVALS, List.of("poisson"))))
                 .containsExactly("arrivals");
     }
 

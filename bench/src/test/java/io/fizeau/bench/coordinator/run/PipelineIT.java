@@ -17,6 +17,7 @@ import io.fizeau.bench.common.settings.Terminal;
 import io.fizeau.bench.coordinator.cli.JmhJar;
 import io.fizeau.bench.coordinator.experiment.ClassPath;
 import io.fizeau.bench.coordinator.experiment.Experiment;
+import io.fizeau.bench.coordinator.experiment.ExperimentKeys;
 import io.fizeau.bench.coordinator.experiment.ExperimentYaml;
 import io.fizeau.bench.coordinator.experiment.PlannedVariant;
 import io.fizeau.bench.coordinator.experiment.YamlFile;
@@ -242,6 +243,31 @@ class PipelineIT {
         assertThat(run(experiment, status)).containsIgnoringWhitespaces(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "tcp-nio,uds | 10k | | 0 | Choose uds: it meets p99=5ms at 10k msg/s, with 5.6x headroom. tcp-nio meets it too, with 2.8x",
+                "tcp-nio,uds | 40k | | 0 | with 1.4x headroom. tcp-nio fails: saturated",
+                "tls-nio,uds | 10k | encrypted | 0 | Choose tls-nio",
+                "tcp-nio,tls-nio | 10k | | 0 | Choose any of tcp-nio, tls-nio",
+                "tcp-nio,uds | 10k | encrypted | 1 | Nothing meets",
+                "tcp-nio,uds | 80k | | 1 | Nothing meets p99=5ms at 80k msg/s"
+            })
+    void shouldDecideASweepAtTheRequiredRate(
+            String transports, String rate, String needs, int status, String expected) {
+        Experiment experiment = Experiment.ofSweep()
+                .with(TRANSPORTS, List.of(transports.split(",")))
+                .with(ExperimentKeys.RATES, List.of(rate))
+                .with(ExperimentKeys.NEEDS, needs == null ? List.of() : List.of(needs))
+                .with(SWEEP_PRECISION, 0.2)
+                .with(SWEEP_ROUNDS, 1)
+                .withText(SLO, List.of("p99=5ms"));
+
+        assertThat(run(experiment, status)).containsIgnoringWhitespaces(expected);
+        assertRepeatable(Experiment.ofSweep());
+    }
+
     private Path runFolder() {
         try (Stream<Path> files = Files.list(home)) {
             return files.filter(file -> Files.exists(file.resolve(RunFolder.EXPERIMENT_FILE)))
@@ -359,7 +385,10 @@ class PipelineIT {
 
         @Override
         public ForkOutcome runStep(RunFolder folder, PlannedRow row, ForkPlan fork, int round) {
-            ForkOutcome outcome = forks.runOpenLoop(row, fork.timing().measuredTime(), CAPACITY_PER_SECOND);
+            ForkOutcome outcome = forks.runOpenLoop(
+                    row,
+                    fork.timing().measuredTime(),
+                    CAPACITY_PER_SECOND * (row.name().equals("uds") ? 2 : 1));
             LatencyResult responses =
                     (LatencyResult) outcome.result().getSecondaryResults().get("response");
             Path file = folder.path().resolve("0-response.hlog");

@@ -151,6 +151,8 @@ class RunRecorderTest {
                 Optional.of(new StoppingStatus(0.01, 60, StoppingState.TIME_LIMIT)),
                 Optional.of(new SweepResult(
                         List.of("p99=1ms"),
+                        List.of("encrypted"),
+                        List.of(2000.0),
                         1000,
                         0.05,
                         2,

@@ -61,7 +61,7 @@ public abstract class Peer implements AutoCloseable {
     }
 
     /** Compiles a program of {@code bench/validation/peers} with only its libraries, and returns its class path. */
-    static String compile(Path home, String name, String libraries) throws IOException {
+    public static String compile(Path home, String name, String libraries) throws IOException {
         String classes = Files.createTempDirectory(home, "peer").toString();
         String classPath = libraries.isEmpty() ? classes : classes + ':' + libraries;
         String[] arguments = "-proc:none -sourcepath %s -cp %s -d %s validation/peers/%s.java"

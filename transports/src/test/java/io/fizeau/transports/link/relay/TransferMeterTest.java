@@ -56,7 +56,9 @@ class TransferMeterTest {
                 + (bitsPerSecond == 0 ? 0 : 8e9 * packets * PACKET_BYTES / bitsPerSecond);
         assertThat(nowNs > 1.1 * modelledNs).isEqualTo(isLate);
         assertThat(meter.counters().values().stream()
-                        .mapToDouble(text -> TransferCounts.parse(text).lateFractionSince(new TransferCounts(), 1))
+                        .mapToDouble(text -> TransferCounts.parse(text)
+                                .latenessSince(new TransferCounts(), 1)
+                                .fraction())
                         .max())
                 .hasValue(isLate ? 1 : 0);
     }

@@ -114,6 +114,19 @@ class Http2ClientIT {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "grpc-message, ",
+        "grpc-0, gRPC response without a message",
+        "grpc-14, grpc-status 14 (UNAVAILABLE)",
+        "200, gRPC response without a grpc-status"
+    })
+    void shouldAcceptOnlyAMessageAndTheStatusOkFromAGrpcUrl(String path, String failure) {
+        assertThat(Requests.failures(
+                        1, "grpc://127.0.0.1:" + serve(Optional.empty()) + "/pkg.Orders/" + path, "requestTimeout=30s"))
+                .isEqualTo(failure == null ? Map.of() : Map.of(failure, 1L));
+    }
+
     @Test
     void shouldRepeatAndCountARefusedRequestOfAnyMethod() {
         assertThat(Requests.send(
@@ -225,7 +238,7 @@ class Http2ClientIT {
                 boolean isExclusive,
                 int padding,
                 boolean isLast) {
-            action = headers.path().toString().substring(1);
+            action = headers.path().toString().replaceFirst(".*/", "");
             if (id == LAST_STREAM_ID && !action.equals("refuse-300")) {
                 codec(context).goAway(context, id, 0, Unpooled.EMPTY_BUFFER, context.newPromise());
             }
@@ -274,6 +287,13 @@ class Http2ClientIT {
                             id,
                             new DefaultHttp2Headers().set("grpc-status", action.replace("grpc-", "")),
                             true);
+                }
+                case "grpc-message" -> {
+                    writeHeaders(context, id, grpcHeaders(), false);
+                    codec(context)
+                            .encoder()
+                            .writeData(context, id, data.retainedDuplicate(), 0, false, context.newPromise());
+                    writeHeaders(context, id, new DefaultHttp2Headers().set("grpc-status", "0"), true);
                 }
                 case "short" ->
                     respond(context, id, new DefaultHttp2Headers().status("200").set("content-length", "9"));
