@@ -14,7 +14,7 @@ public final class RunMigration {
     private static final String MANIFEST = "fizeau.manifest/";
     private static final String STORED_SCHEMA = "storedSchema";
 
-    /** The step at index 0 reads version 1. Versions 5 and 8 only added a form of chart, and a flag. */
+    /** The step at index 0 reads version 1. Versions 5, 8 and 9 only added a form of chart, a flag, and a sweep's requirements. */
     private static final List<RunStep> STEPS = List.of(
             new Manifest1(),
             new Manifest2(),
@@ -22,6 +22,7 @@ public final class RunMigration {
             manifest -> {},
             new Manifest5(),
             new Manifest6(),
+            manifest -> {},
             manifest -> {});
 
     private final List<RunStep> steps;

@@ -73,7 +73,7 @@ public record Manifest(
         String impairment,
         @JsonUnwrapped ComparisonPlan comparison) {
     /** The schema that this release writes. {@code RunMigration} converts the earlier ones. */
-    public static final String SCHEMA = "fizeau.manifest/8";
+    public static final String SCHEMA = "fizeau.manifest/9";
 
     @JsonProperty
     String schema() {

@@ -65,7 +65,7 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
             return lack.get();
         }
         if (run.manifest().lacksRounds()) {
-            return undecided("the run is incomplete", SloCause.OTHER);
+            return incomplete();
         }
         final SloCheck check = row.forks().size() < 2
                 ? undecided("fewer than two forks", SloCause.SHORT_MEASUREMENT)
@@ -74,6 +74,11 @@ public record SloCheck(SloVerdict verdict, String reason, SloCause cause) {
                 .firstReason()
                 .map(finding -> undecided("invalid: " + finding.label(), SloCause.OTHER))
                 .orElse(check);
+    }
+
+    /** Returns the check of a rate whose forks have not all run. */
+    public static SloCheck incomplete() {
+        return undecided("the run is incomplete", SloCause.OTHER);
     }
 
     /** Returns the failure of a row whose transport lacks a required guarantee. One that is not in the manifest is invalid instead. */

@@ -7,7 +7,6 @@ import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.Run;
 import io.fizeau.results.run.SweepResult;
-import io.fizeau.results.slo.SloCause;
 import io.fizeau.results.slo.SloCheck;
 import io.fizeau.results.slo.SloLimit;
 import io.fizeau.results.slo.SloVerdict;
@@ -32,7 +31,7 @@ record SweepCandidate(
                 .findFirst();
         final SloCheck check = row.filter(_ -> curve.hasConfirmationAt(ratePerSecond))
                 .map(step -> SloCheck.of(run, step, SloLimit.parse(sweep.slo()), sweep.needs()))
-                .orElse(new SloCheck(SloVerdict.UNDECIDED, "the sweep is incomplete", SloCause.OTHER));
+                .orElseGet(SloCheck::incomplete);
         return new SweepCandidate(curve, ratePerSecond, row, check, curve.bottleneck(run));
     }
 

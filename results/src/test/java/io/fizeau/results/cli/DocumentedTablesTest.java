@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that the text between {@code <!-- fizeau: ARGUMENTS -->} and {@code <!-- /fizeau -->} in the docs is the output
- * of {@code ./fizeau ARGUMENTS}. {@code ARGUMENTS | part 2} selects the second of the parts that blank lines separate.
+ * of {@code ./fizeau ARGUMENTS}. {@code ARGUMENTS | part 2} selects the second of the parts that blank lines separate, and {@code part 2,3} two of them.
  * {@code -Dgolden.update=true} rewrites the pages.
  */
 class DocumentedTablesTest {
@@ -29,7 +30,7 @@ class DocumentedTablesTest {
     private static final String START = "<!-- fizeau:";
     private static final String END = "<!-- /fizeau -->";
     private static final Pattern BLOCK =
-            Pattern.compile("(" + START + " (.+?)(?: \\| part (\\d+))? -->\n)(?s:.*?)" + END);
+            Pattern.compile("(" + START + " (.+?)(?: \\| part ([\\d,]+))? -->\n)(?s:.*?)" + END);
     /** The pages name runs relative to the project's root, but tests run in the module's directory. */
     private static final String DOCUMENTED_DIRECTORY = "results/reference/";
 
@@ -91,7 +92,11 @@ class DocumentedTablesTest {
         final Map<String, String> outputs = new HashMap<>();
         return BLOCK.matcher(page).replaceAll(block -> {
             final String output = outputs.computeIfAbsent(block.group(2), DocumentedTablesTest::execute);
-            final String table = block.group(3) == null ? output : part(output, Integer.parseInt(block.group(3)));
+            final String table = block.group(3) == null
+                    ? output
+                    : Stream.of(block.group(3).split(","))
+                            .map(number -> part(output, Integer.parseInt(number)))
+                            .collect(Collectors.joining("\n\n"));
             return Matcher.quoteReplacement(block.group(1) + "```text\n" + table + "\n```\n" + END);
         });
     }

@@ -3,6 +3,7 @@ package io.fizeau.bench.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.fizeau.core.message.BenchmarkFrame;
 import io.fizeau.core.transport.Connection;
 import io.fizeau.core.transport.Guarantee;
 import io.fizeau.core.transport.Guarantees;

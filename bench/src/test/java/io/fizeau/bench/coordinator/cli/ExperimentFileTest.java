@@ -89,7 +89,7 @@ class ExperimentFileTest {
                 "jvm-args: -Xmx1g | :1: unknown key 'jvm-args'. Did you mean 'jvmArgs'?",
                 "out: here | :1: unknown key 'out'. Give it on the command line",
                 "variants:;  a: {};  b: {jvmArg: -Xmx1g} | :3: unknown key 'jvmArg'. Did you mean 'jvmArgs'?",
-                "transports: [netty?tls=true, aeron-udp] | in brackets, YAML needs quotes around a spec",
+                "transports: [netty?tls=true, aeron-udp] | :1: invalid YAML: expected ',' or ']', but got ?; in brackets, YAML needs quotes around a spec",
                 "rounds: 2;rounds: 3 | :2: duplicate key 'rounds'",
                 "seed: 1;rounds: many | :2: --rounds many is not allowed: it takes whole numbers",
                 "preset: swift | :1: --preset ",

@@ -49,7 +49,7 @@ class WorkloadOptionsTest {
                 "run --rates 1k/9s;1k/1s | steps of different rates",
                 "run --rates 1k/9s;4k/1s --replay HOME/small.csv | --replay",
                 "sweep --rates 1k/9s;4k/1s | steps",
-                "run --needs secret | encrypted",
+                "run --needs secret | is not a guarantee",
                 "run --speed 2 | no effect without --replay",
                 "run --spread | no effect without --replay",
                 "run --replay HOME/small.csv --spread | have different times",
@@ -86,7 +86,7 @@ class WorkloadOptionsTest {
                 "connections: 8\nservice: sleep:2ms\nworkers: 4\narrivals: [poisson, constant]");
         String plan = dryRun("run " + file + common).plan();
 
-        assertThat(plan).contains("2 scenarios", "4 workers", "poisson");
+        assertThat(plan).contains("2 rows", "workers=4", "connections=8", "arrivals=poisson");
         assertThat(dryRun("run --connections 8 --service sleep:2ms --workers 4 --arrivals poisson,constant" + common)
                         .plan())
                 .isEqualTo(plan);

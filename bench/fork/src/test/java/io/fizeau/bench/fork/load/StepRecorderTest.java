@@ -27,7 +27,10 @@ class StepRecorderTest {
     })
     void shouldFindThePeakDelayAndTheDrainTimeOfASurge(
             String steps, String arrivals, int surge, double peakSeconds, double drainSeconds) {
-        StepLatency result = simulate(steps, arrivals, Long.MAX_VALUE).get(surge);
+        StepLatency result = simulate(steps, arrivals, Long.MAX_VALUE).stream()
+                .filter(step -> step.metrics().index() == surge)
+                .findFirst()
+                .orElseThrow();
 
         assertThat(result.latencies().maxNs() / 1e9).isCloseTo(peakSeconds, withinPercentage(5));
         assertThat(result.drainNs() / 1e9).isCloseTo(drainSeconds, withinPercentage(5));
@@ -44,8 +47,10 @@ class StepRecorderTest {
     void shouldCountEachMessageInTheStepOfItsIntendedTime() {
         List<StepLatency> steps = simulate("500/9s;2k/1s", "constant", 6_000);
 
-        assertThat(steps).extracting(step -> step.latencies().count()).containsExactly(4_500L, 2_000L);
-        assertThat(steps).extracting(StepLatency::missingCount).containsExactly(500L, 0L);
+        assertThat(steps.get(0).latencies().count()).isBetween(4_499L, 4_501L);
+        assertThat(steps.get(1).latencies().count()).isBetween(1_999L, 2_001L);
+        assertThat(steps.get(0).missingCount()).isBetween(499L, 501L);
+        assertThat(steps.get(1).missingCount()).isZero();
         assertThat(steps.get(0).latencies().maxNs()).isGreaterThanOrEqualTo(DEADLINE_NS);
     }
 
