@@ -42,8 +42,7 @@ final class DecisionTable {
                 .flatMap(columns -> columns)
                 .toArray(GridColumn[]::new));
         for (final SweepCandidate candidate : decision.candidates()) {
-            final List<String> cells =
-                    new ArrayList<>(List.of("  " + candidate.curve().name(), verdictText(candidate)));
+            final List<String> cells = new ArrayList<>(List.of("  " + candidate.name(), verdictText(candidate)));
             latencies.forEach(metric -> cells.add(candidate.value(metric).text()));
             cells.addAll(List.of(
                     cpuText(candidate.cpus(Metrics.CLIENT_CPU)) + '/' + cpuText(candidate.serverCpus()),

@@ -17,22 +17,32 @@ import java.util.Optional;
 /**
  * One curve of a sweep, at a rate that the user requires. Immutable.
  *
+ * @param name tells it from the other candidates.
  * @param row its forks at that rate; empty if there are none yet.
  * @param check whether they meet the limits and the required guarantees.
  * @param bottleneck what keeps it from a higher rate than its highest.
  */
 record SweepCandidate(
-        SweepCurve curve, double ratePerSecond, Optional<Row> row, SloCheck check, Optional<Bottleneck> bottleneck) {
+        SweepCurve curve,
+        String name,
+        double ratePerSecond,
+        Optional<Row> row,
+        SloCheck check,
+        Optional<Bottleneck> bottleneck) {
 
     static SweepCandidate of(
-            final Run run, final SweepResult sweep, final SweepCurve curve, final double ratePerSecond) {
+            final Run run,
+            final SweepResult sweep,
+            final SweepCurve curve,
+            final String name,
+            final double ratePerSecond) {
         final Optional<Row> row = SweepTable.steps(run, curve.key())
                 .filter(step -> step.key().number(SweepCurve.RATE) == ratePerSecond)
                 .findFirst();
         final SloCheck check = row.filter(_ -> curve.hasConfirmationAt(ratePerSecond))
                 .map(step -> SloCheck.of(run, step, SloLimit.parse(sweep.slo()), sweep.needs()))
                 .orElseGet(SloCheck::incomplete);
-        return new SweepCandidate(curve, ratePerSecond, row, check, curve.bottleneck(run));
+        return new SweepCandidate(curve, name, ratePerSecond, row, check, curve.bottleneck(run));
     }
 
     boolean meets() {
@@ -48,10 +58,18 @@ record SweepCandidate(
         return !curve.isLimitFound() || isLimitedByHarness() || maxPerSecond() > curve.maxSustainedPerSecond();
     }
 
-    /** Returns the lowest rate above its highest that it is known to miss. */
+    /** Returns the lowest rate that it is known to miss. A miss below a rate that has passed may be chance. */
     double failedPerSecond() {
-        final double failed = curve.bracket().failedPerSecond();
-        return failed > maxPerSecond() && !isLimitedByHarness() ? failed : Double.POSITIVE_INFINITY;
+        final double passed = curve.points().stream()
+                .filter(point -> point.outcome() == RateOutcome.PASS)
+                .mapToDouble(SweepPoint::ratePerSecond)
+                .reduce(maxPerSecond(), Math::max);
+        return curve.points().stream()
+                .filter(point -> point.outcome() == RateOutcome.FAIL && !isLimitedByHarness())
+                .mapToDouble(SweepPoint::ratePerSecond)
+                .filter(rate -> rate > passed)
+                .min()
+                .orElse(Double.POSITIVE_INFINITY);
     }
 
     private boolean isLimitedByHarness() {

@@ -3,6 +3,7 @@ package io.fizeau.results.table;
 import io.fizeau.results.diagnosis.Bottleneck;
 import io.fizeau.results.diagnosis.Diagnosis;
 import io.fizeau.results.document.NumberFormats;
+import io.fizeau.results.document.Phrases;
 import io.fizeau.results.run.Row;
 import io.fizeau.results.run.RowKey;
 import io.fizeau.results.run.Run;
@@ -17,13 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The steps of a rate sweep for one transport in one variant and scenario. A step is one fork at one offered rate.
  *
  * @param key the parameters without the rate; the benchmark name is empty.
  * @param name the variant and the transport.
- * @param scenario the message size, the impairment and the other parameters that differ between curves.
+ * @param shownParams its parameters that the user has set, or that differ between curves.
  * @param brackets the result of the search in each Slurm part of the run; at least one.
  * @param points the results in ascending order of rate, with the forks of all parts.
  * @param setupValidity the findings about the transport and the JVMs, which apply to all rates.
@@ -31,13 +34,32 @@ import java.util.TreeMap;
 public record SweepCurve(
         RowKey key,
         String name,
-        String scenario,
+        List<String> shownParams,
         String waitStrategy,
         List<SweepBracket> brackets,
         List<SweepPoint> points,
         Validity setupValidity) {
     /** The parameter that varies along a curve. */
     static final String RATE = "rate";
+
+    private static final double MAX_OVERLOAD = 1.5;
+
+    /** Returns the message size, the impairment and the shown parameters. */
+    public String scenario() {
+        return scenario(_ -> true);
+    }
+
+    String scenario(final Predicate<String> hasParam) {
+        return Phrases.joinNonEmpty(", ", key.workloadLabel(), key.param("impair"), settings(hasParam));
+    }
+
+    /** Returns some of the shown parameters with their values. */
+    String settings(final Predicate<String> hasParam) {
+        return shownParams.stream()
+                .filter(hasParam)
+                .map(param -> param + '=' + key.param(param))
+                .collect(Collectors.joining(" "));
+    }
 
     /** Returns whether a row is one of the steps. */
     public boolean contains(final Row row) {
@@ -110,20 +132,25 @@ public record SweepCurve(
         return points.stream().anyMatch(point -> point.ratePerSecond() == ratePerSecond && point.hasConfirmation());
     }
 
-    /** Returns what limits the lowest rate that failed; empty if none failed, or the suite has no diagnosis. */
+    /** Returns what limits the lowest rate that failed or, if that is unknown, a slightly higher one; empty if none failed, or the suite has no diagnosis. */
     Optional<Diagnosis> diagnosis(final Run run) {
         final List<String> limits = run.manifest().sweep().map(SweepResult::slo).orElse(List.of());
         final Optional<Metric> limited = SloLimit.parse(limits).stream()
                 .max(Comparator.comparingDouble(SloLimit::percentile))
                 .map(SloLimit::metric);
-        return run.rows().stream()
-                .filter(row ->
-                        contains(row) && row.key().number(RATE) == bracket().failedPerSecond())
-                .findFirst()
-                .flatMap(row -> limited.isPresent() ? Diagnosis.of(row, limited.get()) : Diagnosis.of(row))
+        final double failedPerSecond = bracket().failedPerSecond();
+        final List<Diagnosis> diagnoses = SweepTable.steps(run, key)
+                .filter(row -> row.key().number(RATE) >= failedPerSecond
+                        && row.key().number(RATE) <= MAX_OVERLOAD * failedPerSecond)
+                .flatMap(row -> (limited.isPresent() ? Diagnosis.of(row, limited.get()) : Diagnosis.of(row)).stream())
                 .map(diagnosis -> diagnosis.bottleneck() == Bottleneck.OFFERED_RATE
                         ? new Diagnosis(Bottleneck.UNKNOWN, "the rate failed before anything was saturated")
-                        : diagnosis);
+                        : diagnosis)
+                .toList();
+        return diagnoses.stream()
+                .filter(diagnosis -> diagnosis.bottleneck() != Bottleneck.UNKNOWN)
+                .findFirst()
+                .or(() -> diagnoses.stream().findFirst());
     }
 
     /** Returns what ends the highest rate. That is the harness also if it made a higher rate miss or invalid. */

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -31,9 +32,13 @@ record SweepDecision(String scenario, double ratePerSecond, String requirements,
     /** Returns a decision for each scenario and required rate; none if the user has required no rate. */
     static List<SweepDecision> of(final Run run, final SweepResult sweep, final List<SweepCurve> curves) {
         final String requirements = SloTable.requirements(SloLimit.parse(sweep.slo()), sweep.needs());
+        // A parameter that only some transports have, such as TCP's congestion control, is part of the choice.
+        final Predicate<String> isShared =
+                param -> curves.stream().allMatch(curve -> curve.key().params().containsKey(param));
         final List<SweepDecision> decisions = new ArrayList<>();
         curves.stream()
-                .collect(Collectors.groupingBy(SweepCurve::scenario, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        curve -> curve.scenario(isShared), LinkedHashMap::new, Collectors.toList()))
                 .forEach((scenario, members) -> {
                     for (final double rate : sweep.requiredPerSecond()) {
                         decisions.add(new SweepDecision(
@@ -41,7 +46,8 @@ record SweepDecision(String scenario, double ratePerSecond, String requirements,
                                 rate,
                                 requirements,
                                 members.stream()
-                                        .map(curve -> SweepCandidate.of(run, sweep, curve, rate))
+                                        .map(curve ->
+                                                SweepCandidate.of(run, sweep, curve, nameAmong(curve, members), rate))
                                         .sorted(Comparator.comparingInt((SweepCandidate each) -> BEST_FIRST.indexOf(
                                                         each.check().verdict()))
                                                 .thenComparingDouble(each -> -each.maxPerSecond()))
@@ -49,6 +55,15 @@ record SweepDecision(String scenario, double ratePerSecond, String requirements,
                     }
                 });
         return decisions;
+    }
+
+    private static String nameAmong(final SweepCurve curve, final List<SweepCurve> members) {
+        return Phrases.joinNonEmpty(
+                " ",
+                curve.name(),
+                curve.settings(param -> members.stream()
+                        .anyMatch(other -> other.name().equals(curve.name())
+                                && !other.key().param(param).equals(curve.key().param(param)))));
     }
 
     /** Returns MEETS if any candidate does, and FAILS if all do. */
@@ -87,7 +102,7 @@ record SweepDecision(String scenario, double ratePerSecond, String requirements,
         final List<String> sentences = new ArrayList<>(List.of(headline(leaders)));
         for (final SweepCandidate other : candidates) {
             if (!named.contains(other)) {
-                sentences.add(other.curve().name()
+                sentences.add(other.name()
                         + switch (other.check().verdict()) {
                             case MEETS -> " meets it too, with " + costText(other) + '.';
                             case FAILS -> " fails: " + other.check().reason() + '.';
@@ -108,12 +123,12 @@ record SweepDecision(String scenario, double ratePerSecond, String requirements,
         final Optional<SweepCandidate> choice = choice();
         if (choice.isEmpty()) {
             return "Choose any of "
-                    + leaders.stream().map(each -> each.curve().name()).collect(Collectors.joining(", "))
+                    + leaders.stream().map(each -> each.name()).collect(Collectors.joining(", "))
                     + ": each meets " + goal + ", and neither headroom nor CPU use separates them.";
         }
         return (candidates.size() > 1
-                        ? "Choose " + choice.get().curve().name() + ": it"
-                        : choice.get().curve().name())
+                        ? "Choose " + choice.get().name() + ": it"
+                        : choice.get().name())
                 + " meets " + goal + ", with " + costText(choice.get())
                 + (leaders.size() > 1 ? ". Headroom does not separate the best, and it uses the least CPU." : ".");
     }
@@ -132,7 +147,7 @@ record SweepDecision(String scenario, double ratePerSecond, String requirements,
                 .with("scenario", scenario)
                 .with("ratePerSecond", ratePerSecond)
                 .with("verdict", verdict())
-                .with("choice", choice().map(each -> each.curve().name()).orElse(""))
+                .with("choice", choice().map(each -> each.name()).orElse(""))
                 .with("summary", text())
                 .with(
                         "candidates",
@@ -141,7 +156,7 @@ record SweepDecision(String scenario, double ratePerSecond, String requirements,
 
     private static Fields fields(final SweepCandidate candidate) {
         return new Fields()
-                .with("name", candidate.curve().name())
+                .with("name", candidate.name())
                 .with("params", candidate.curve().key().params())
                 .with("verdict", candidate.check().verdict())
                 .with("reason", candidate.check().reason())

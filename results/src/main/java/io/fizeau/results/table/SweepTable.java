@@ -5,7 +5,6 @@ import io.fizeau.results.document.CommandOutput;
 import io.fizeau.results.document.CsvRecords;
 import io.fizeau.results.document.Document;
 import io.fizeau.results.document.Fields;
-import io.fizeau.results.document.Phrases;
 import io.fizeau.results.metric.RowMetrics;
 import io.fizeau.results.run.ForkResult;
 import io.fizeau.results.run.LinkParameter;
@@ -194,14 +193,7 @@ public record SweepTable(Run run, SweepResult sweep, List<SweepCurve> curves) im
                 key.variant().isEmpty()
                         ? run.transportName(key.transport())
                         : key.variant() + ": " + run.manifest().serverOptions().client(key.transport()),
-                Phrases.joinNonEmpty(
-                        ", ",
-                        key.workloadLabel(),
-                        key.param("impair"),
-                        varyingParams.stream()
-                                .filter(key.params()::containsKey)
-                                .map(name -> name + '=' + key.param(name))
-                                .collect(Collectors.joining(" "))),
+                varyingParams.stream().filter(key.params()::containsKey).toList(),
                 rows.stream()
                         .map(Row::waitStrategy)
                         .filter(text -> !text.isEmpty())

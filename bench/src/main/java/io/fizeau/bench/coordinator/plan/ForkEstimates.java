@@ -37,6 +37,9 @@ record ForkEstimates(
     /** What a plug-in with libraries adds to the adaptive warm-up. {@code tcp-nio} settles within 2 s, Netty within 7 s, and gRPC after 8 s or never. */
     private static final Duration PLUGIN_WARM_UP = Duration.ofSeconds(7);
 
+    /** What a slow path adds to it in an open loop, if a blocking handler has raised its limit. */
+    private static final Duration SLOW_WARM_UP = Duration.ofSeconds(8);
+
     /** What each byte of a message adds to it: the compilers wait for thousands of messages, which loopback copies at some GB/s. */
     private static final long WARM_UP_NS_PER_BYTE = 8_000;
 
@@ -77,6 +80,12 @@ record ForkEstimates(
                 .filter(PluginLoader::hasLibraries)
                 .isPresent();
         final Duration time = (isPlugin ? PLUGIN_WARM_UP : Duration.ZERO)
+                .plus(
+                        row.params().containsKey(Params.RATE)
+                                        && timing.warmUpLimit().compareTo(SLOW_WARM_UP.multipliedBy(2)) > 0
+                                        && !path.ofRow(row.params()).isFast()
+                                ? SLOW_WARM_UP
+                                : Duration.ZERO)
                 .plusNanos(WARM_UP_NS_PER_BYTE * OpenLoopParams.parseLong(row.params(), Params.MESSAGE_BYTES, 0));
         final Duration timeToLimit = timing.warmUpLimit().minus(SLICED_WARM_UP);
         return timeToLimit.isNegative() ? Duration.ZERO : Collections.min(List.of(time, timeToLimit));

@@ -16,13 +16,16 @@ final class RateConfirmation {
     private final RateSearch search;
 
     // Written by onOutcome.
+    private int remainingCandidates;
     private double strideFactor;
     private double confirmedRate;
     private double rejectedRate = Double.NaN; // the lowest rate that failed or was inconclusive
     private double failedRate;
     private double nextRate; // 0 at the end
 
-    RateConfirmation(final RateSearch search, final double precision) {
+    /** Creates a confirmation that bisects only while it has tried fewer than the given number of rates. */
+    RateConfirmation(final RateSearch search, final double precision, final int maxCandidates) {
+        this.remainingCandidates = maxCandidates;
         this.search = search;
         this.strideFactor = 1 + FIRST_STRIDE * precision;
         this.failedRate = search.bracket().failedPerSecond();
@@ -42,7 +45,8 @@ final class RateConfirmation {
             rejectedRate = nextRate;
             failedRate = outcome == StepOutcome.FAIL ? nextRate : failedRate;
         }
-        if (confirmedRate > 0 && search.exceedsPrecision(confirmedRate, rejectedRate)) {
+        remainingCandidates--;
+        if (confirmedRate > 0 && remainingCandidates > 0 && search.exceedsPrecision(confirmedRate, rejectedRate)) {
             nextRate = RateSearch.round(Math.sqrt(confirmedRate * rejectedRate));
         } else if (confirmedRate == 0 && rejectedRate > search.lowestCandidate()) {
             nextRate = Math.max(search.lowestCandidate(), RateSearch.round(rejectedRate / strideFactor));

@@ -48,6 +48,9 @@ final class RowSweep {
     /** The first candidate of a search seldom passes, because short steps miss rare pauses. */
     private static final int TYPICAL_CONFIRMING_STEPS = 2 * SweepPlan.CONFIRMATION_FORKS;
 
+    /** A decision ends near its planned time. On a noisy host, its headroom is then a lower bound. */
+    private static final int MAX_CANDIDATES_OF_DECISION = 3;
+
     private final PlannedRow baseRow;
     private final SweepPlan plan;
     private final RateSearch search;
@@ -228,6 +231,7 @@ final class RowSweep {
         final boolean isWarm = plan.searchesWarm() && (forkCount == 1 || isSearching());
         if (check.cause() == SloCause.SHORT_MEASUREMENT
                 && time.compareTo(ExperimentKeys.MAX_STEP_TIME) < 0
+                && (plan.requiredRates().isEmpty() || !extendedDurations.containsKey(ratePerSecond))
                 && sampleTime(ratePerSecond).isPresent()) {
             final Duration longer =
                     Collections.min(List.of(time.multipliedBy(EXTENSION_FACTOR), ExperimentKeys.MAX_STEP_TIME));
@@ -241,7 +245,10 @@ final class RowSweep {
             search.onSaturated(ratePerSecond);
         }
         if (plan.isConfirmed() && search.nextRate().isEmpty()) {
-            confirmation = Optional.of(new RateConfirmation(search, plan.precision()));
+            confirmation = Optional.of(new RateConfirmation(
+                    search,
+                    plan.precision(),
+                    plan.requiredRates().isEmpty() ? Integer.MAX_VALUE : MAX_CANDIDATES_OF_DECISION));
         }
         return new Report(record(ratePerSecond, check), describe(check, lastForks(row, 1)));
     }

@@ -251,6 +251,7 @@ class PipelineIT {
                 "tcp-nio,uds | 40k | | 0 | with 1.4x headroom. tcp-nio fails: saturated",
                 "tls-nio,uds | 10k | encrypted | 0 | Choose tls-nio",
                 "tcp-nio,tls-nio | 10k | | 0 | Choose any of tcp-nio, tls-nio",
+                "tls-nio,udp | 10k | encrypted | 0 | udp fails: does not guarantee encrypted",
                 "tcp-nio,uds | 10k | encrypted | 1 | Nothing meets",
                 "tcp-nio,uds | 80k | | 1 | Nothing meets p99=5ms at 80k msg/s"
             })
@@ -264,7 +265,11 @@ class PipelineIT {
                 .with(SWEEP_ROUNDS, 1)
                 .withText(SLO, List.of("p99=5ms"));
 
-        assertThat(run(experiment, status)).containsIgnoringWhitespaces(expected);
+        // Only TCP has this parameter.
+        assertThat(run(
+                        experiment.withJmh(transports.endsWith("udp") ? List.of("-p", "noDelay=true") : List.of()),
+                        status))
+                .containsIgnoringWhitespaces(expected);
         assertRepeatable(Experiment.ofSweep());
     }
 

@@ -34,6 +34,9 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
 
     private final ClientContext context;
     private final LoadSettings settings;
+    /** On a link, one message at a time would take too long to make the code hot. */
+    private static final int MAX_EARLY_MESSAGES = 4;
+
     private final OpenLoopSettings loopSettings;
     private final RequestWriter requests;
     private final @Nullable SizeClassSender perSize;
@@ -187,7 +190,7 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
     }
 
     /**
-     * Sends the next message as soon as none is in flight, and at its intended send time at the latest. This warms up
+     * Sends the next message as soon as fewer are in flight than there are connections, or than a few, and at its intended send time at the latest. This warms up
      * {@link #sendNext()} at a high rate without overloading the server. It moves the schedule, so the phase's latencies
      * must be discarded.
      *
@@ -196,7 +199,8 @@ public final class OpenLoop implements ScheduledLoad, AutoCloseable {
      */
     public long sendEarly() {
         final long intendedNs = sender.nextIntendedNs();
-        while (connections.responseCount() < sender.accepted() && nowNs() - intendedNs < 0) {
+        final int window = Math.min(MAX_EARLY_MESSAGES, loopSettings.connections());
+        while (sender.accepted() - connections.responseCount() >= window && nowNs() - intendedNs < 0) {
             sink.idle(intendedNs);
         }
         sink.idlesUntilCheck = 0; // otherwise the periodic checks are compiled during the measurement
