@@ -13,19 +13,25 @@ final class RateConfirmation {
     /** The growth of the strides on a log scale. Pauses that do not depend on the load thus cost few confirmations. */
     private static final double STRIDE_GROWTH = 4;
 
+    private static final double STRIDE_GROWTH_OF_DECISION = 2;
+
+    /** After this many rates, a decision takes a confirmed one as a lower bound. */
+    private static final int MAX_CANDIDATES_OF_DECISION = 3;
+
     private final RateSearch search;
+    private final boolean isForDecision;
 
     // Written by onOutcome.
-    private int remainingCandidates;
+    private int candidateCount;
     private double strideFactor;
     private double confirmedRate;
     private double rejectedRate = Double.NaN; // the lowest rate that failed or was inconclusive
     private double failedRate;
     private double nextRate; // 0 at the end
 
-    /** Creates a confirmation that bisects only while it has tried fewer than the given number of rates. */
-    RateConfirmation(final RateSearch search, final double precision, final int maxCandidates) {
-        this.remainingCandidates = maxCandidates;
+    /** Creates a confirmation. One for a decision must end near its planned time, and has no time to bisect a long stride. */
+    RateConfirmation(final RateSearch search, final double precision, final boolean isForDecision) {
+        this.isForDecision = isForDecision;
         this.search = search;
         this.strideFactor = 1 + FIRST_STRIDE * precision;
         this.failedRate = search.bracket().failedPerSecond();
@@ -45,12 +51,12 @@ final class RateConfirmation {
             rejectedRate = nextRate;
             failedRate = outcome == StepOutcome.FAIL ? nextRate : failedRate;
         }
-        remainingCandidates--;
-        if (confirmedRate > 0 && remainingCandidates > 0 && search.exceedsPrecision(confirmedRate, rejectedRate)) {
+        final boolean mayBisect = ++candidateCount < MAX_CANDIDATES_OF_DECISION || !isForDecision;
+        if (confirmedRate > 0 && mayBisect && search.exceedsPrecision(confirmedRate, rejectedRate)) {
             nextRate = RateSearch.round(Math.sqrt(confirmedRate * rejectedRate));
         } else if (confirmedRate == 0 && rejectedRate > search.lowestCandidate()) {
             nextRate = Math.max(search.lowestCandidate(), RateSearch.round(rejectedRate / strideFactor));
-            strideFactor = Math.pow(strideFactor, STRIDE_GROWTH);
+            strideFactor = Math.pow(strideFactor, isForDecision ? STRIDE_GROWTH_OF_DECISION : STRIDE_GROWTH);
         } else {
             nextRate = 0;
         }

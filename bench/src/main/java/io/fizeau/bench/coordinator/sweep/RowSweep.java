@@ -48,9 +48,6 @@ final class RowSweep {
     /** The first candidate of a search seldom passes, because short steps miss rare pauses. */
     private static final int TYPICAL_CONFIRMING_STEPS = 2 * SweepPlan.CONFIRMATION_FORKS;
 
-    /** A decision ends near its planned time. On a noisy host, its headroom is then a lower bound. */
-    private static final int MAX_CANDIDATES_OF_DECISION = 3;
-
     private final PlannedRow baseRow;
     private final SweepPlan plan;
     private final RateSearch search;
@@ -246,9 +243,7 @@ final class RowSweep {
         }
         if (plan.isConfirmed() && search.nextRate().isEmpty()) {
             confirmation = Optional.of(new RateConfirmation(
-                    search,
-                    plan.precision(),
-                    plan.requiredRates().isEmpty() ? Integer.MAX_VALUE : MAX_CANDIDATES_OF_DECISION));
+                    search, plan.precision(), !plan.requiredRates().isEmpty()));
         }
         return new Report(record(ratePerSecond, check), describe(check, lastForks(row, 1)));
     }

@@ -190,7 +190,7 @@ class RateSearchTest {
     void shouldConfirmOnlyARateThatLongForksSustain(double limit, int maxConfirmations) {
         RateSearch search = search();
         run(search, rate -> outcomeAt(100_000, rate), new ArrayList<>());
-        RateConfirmation confirmation = new RateConfirmation(search, PRECISION, Integer.MAX_VALUE);
+        RateConfirmation confirmation = new RateConfirmation(search, PRECISION, false);
         for (int i = 0; i < maxConfirmations; i++) {
             confirmation.nextRate().ifPresent(rate -> confirmation.onOutcome(outcomeAt(limit, rate)));
         }
@@ -205,7 +205,7 @@ class RateSearchTest {
     void shouldLetAConfirmationDecideIfAllStepsWereInconclusive() {
         RateSearch search = search();
         run(search, rate -> rate < 10_000 ? StepOutcome.INCONCLUSIVE : StepOutcome.FAIL, new ArrayList<>());
-        RateConfirmation confirmation = new RateConfirmation(search, PRECISION, Integer.MAX_VALUE);
+        RateConfirmation confirmation = new RateConfirmation(search, PRECISION, false);
 
         confirmation.onOutcome(StepOutcome.FAIL);
 
