@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HandOff {
     private static final long MAX_BYTES = 64 << 20;
-    private static final Runnable NOT_DEFERRED = () -> {};
 
     private final WorkerPool pool;
     private final boolean workersSend;
@@ -195,13 +194,13 @@ public final class HandOff {
             int sentCount = 0;
             while (hasResponse()) {
                 final Request request = responses.element();
-                request.resume.run();
+                Objects.requireNonNull(request.resume).run();
                 if (session.respond(request.message, 0, request.length) == SendStatus.BACK_PRESSURED) {
                     break;
                 }
                 sendOrder.onMessage(request.sequence());
                 request.outbox = null;
-                request.resume = NOT_DEFERRED;
+                request.resume = null;
                 release(responses.remove());
                 pendingCount.decrementAndGet();
                 sentCount++;
@@ -215,7 +214,7 @@ public final class HandOff {
         private final UnsafeBuffer message = new UnsafeBuffer(new byte[0]);
         private int length;
         private @Nullable Outbox outbox;
-        private Runnable resume = NOT_DEFERRED;
+        private @Nullable Runnable resume;
         private boolean isFinished;
 
         Request() {

@@ -25,11 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The request with the sequence number 0 blocks its worker until the test releases it. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HandOffTest implements HandOff.Session {
-    private static final Runnable NOTHING = () -> {};
     private static final Connection CONNECTION = (Connection) Proxy.newProxyInstance(
-            Connection.class.getClassLoader(),
-            new Class<?>[] {Connection.class},
-            (proxy, method, arguments) -> NOTHING);
+            Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) ->
+                    (Runnable) () -> {});
 
     private final CompletableFuture<String> first = new CompletableFuture<>();
     private final Semaphore served = new Semaphore(0);
@@ -106,7 +104,7 @@ class HandOffTest implements HandOff.Session {
     }
 
     private HandOff handOff(Guarantee... guarantees) {
-        return new HandOff(pool, Guarantees.of(1, guarantees), false, NOTHING);
+        return new HandOff(pool, Guarantees.of(1, guarantees), false, () -> {});
     }
 
     /** Returns the number of accepted requests. */

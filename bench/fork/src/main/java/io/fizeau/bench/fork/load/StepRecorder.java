@@ -92,7 +92,7 @@ public final class StepRecorder {
             final int count = (int) Math.max(
                     1,
                     Math.min(
-                            step.bins.length / MIN_BINS_PER_POINT,
+                            (double) step.bins.length / MIN_BINS_PER_POINT,
                             rate.steps().get(step.index).messageCount() / MIN_MESSAGES_PER_POINT));
             for (int i = 0; i < count; i++) {
                 final int from = i * step.bins.length / count;
