@@ -229,7 +229,7 @@ class PipelineIT {
             value = {
                 "30000 | 0 | 28.28k/s was confirmed by longer forks, 33.63k/s failed in all",
                 "25000 | 0 | 23.97k/s was confirmed by longer forks, 28.28k/s failed its confirmation",
-                "0 | 1 | none: 10k/s failed its confirmation (p99 over 5.00 ms in 4 of 4 forks)"
+                "0 | 1 | none: 10k/s failed its confirmation (p99 over 5.00 ms)"
             })
     void shouldConfirmATailLimitWithLongerForks(double pausingRate, int status, String expected) {
         forks.pausingRatePerSecond = pausingRate;
@@ -247,13 +247,13 @@ class PipelineIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "tcp-nio,uds | 10k | | 0 | Choose uds: it meets p99=5ms at 10k msg/s, with 5.6x headroom. tcp-nio meets it too, with 2.8x",
+                "tcp-nio,uds | 10k | | 0 | Choose uds: it meets p99 <= 5.00 ms at 10k msg/s, with 5.6x headroom. tcp-nio meets it too, with 2.8x",
                 "tcp-nio,uds | 40k | | 0 | with 1.4x headroom. tcp-nio fails: saturated",
                 "tls-nio,uds | 10k | encrypted | 0 | Choose tls-nio",
                 "tcp-nio,tls-nio | 10k | | 0 | Choose any of tcp-nio, tls-nio",
                 "tls-nio,udp | 10k | encrypted | 0 | udp fails: does not guarantee encrypted",
-                "tcp-nio,uds | 10k | encrypted | 1 | Nothing meets",
-                "tcp-nio,uds | 80k | | 1 | Nothing meets p99=5ms at 80k msg/s"
+                "tls-nio,uds | 40k | encrypted | 1 | Nothing meets",
+                "tcp-nio,uds | 80k | | 1 | Nothing meets p99 <= 5.00 ms at 80k msg/s"
             })
     void shouldDecideASweepAtTheRequiredRate(
             String transports, String rate, String needs, int status, String expected) {

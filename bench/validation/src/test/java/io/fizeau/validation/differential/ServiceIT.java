@@ -145,7 +145,10 @@ class ServiceIT extends DifferentialCases {
         Path body = Files.write(home.resolve("request.bin"), new byte[] {8, 42});
         try (RunningProcess server = plainGrpcServer(8, sleepUs)) {
             String run = "run --url grpc://" + server.address() + "/pkg.Orders/%s --body " + body + " %s";
-            assertBetween(fizeau(run, "Get", "--suites roundtrip").value("p50") / 1e3 - sleepUs, 0, 1_000);
+            // The plain client also warms the server up, whose cold calls take milliseconds.
+            double plainUs =
+                    Double.parseDouble(plainGrpcClient("call", server, 100).split(" ", -1)[1]) / 1e3;
+            assertBetween(fizeau(run, "Get", "--suites roundtrip").value("p50") / 1e3, sleepUs, 1.1 * plainUs);
 
             long before = callCount(server);
             CommandResult brief = fizeau(run, "Get", "--rates 200 -- -w 1s -r 2s");
