@@ -6,7 +6,6 @@ transports:
   - netty?wait=select
   - grpc
   - grpc?rpc=unary
-  - grpc?tls=true&rpc=unary&executor=application&wait=select
   - aeron-udp
 baseline: netty
 rounds: 5

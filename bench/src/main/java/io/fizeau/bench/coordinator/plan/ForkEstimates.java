@@ -38,7 +38,7 @@ record ForkEstimates(
     private static final Duration PLUGIN_WARM_UP = Duration.ofSeconds(7);
 
     /** What a slow path adds to it in an open loop, if a blocking handler has raised its limit. */
-    private static final Duration SLOW_WARM_UP = Duration.ofSeconds(8);
+    private static final Duration SLOW_WARM_UP = Duration.ofSeconds(15);
 
     /** What each byte of a message adds to it: the compilers wait for thousands of messages, which loopback copies at some GB/s. */
     private static final long WARM_UP_NS_PER_BYTE = 8_000;

@@ -1,6 +1,7 @@
 package io.fizeau.validation.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fizeau.bench.coordinator.hosts.NamespaceHosts;
 import io.fizeau.core.address.HostPort;
@@ -157,7 +158,8 @@ class ServiceIT extends DifferentialCases {
             double added = longer.secondary("messages:accepted") - brief.secondary("messages:accepted");
             assertBetween((callCount(server) - 2 * between + before) / added, 0.98, 1.02);
 
-            assertThat(fizeau(run, "Missing", "--suites roundtrip").text()).contains("grpc-status 12 (UNIMPLEMENTED)");
+            assertThatThrownBy(() -> fizeau(run, "Missing", "--suites roundtrip"))
+                    .hasMessageContaining("failed: grpc-status 12 (UNIMPLEMENTED)");
         }
     }
 
