@@ -322,7 +322,7 @@ class HttpRunIT {
                 "--sizes 64 | use --body",
                 "--impair delay=1ms | add --command",
                 "--command server | must have {port}",
-                "--ca-file ca.pem | without an https URL",
+                "--ca-file ca.pem | without an https or grpcs URL",
                 "--streams 2 | requires --http2",
                 "--connections 2 --suites roundtrip | one request in flight",
                 "--rates 1k -- -p connections=2 | takes --connections",
