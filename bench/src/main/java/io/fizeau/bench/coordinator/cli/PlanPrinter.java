@@ -194,6 +194,7 @@ final class PlanPrinter implements RunListener {
                         : ", at " + String.join("/s, ", plan.experiment().get(ExperimentKeys.RATES)) + "/s for "
                                 + SWEEP_TIME.format(sweep.longest(sweep.confirmationTime())
                                         .multipliedBy(SweepPlan.CONFIRMATION_FORKS)))
+                + (sweep.needs().isEmpty() ? "" : ", needs " + String.join(" and ", sweep.needs()))
                 + ", from " + plan.experiment().get(SWEEP_FROM) + "/s until the rate" + limits
                 + " fails, to within " + SWEEP_PRECISION.format(sweep.precision())
                 + ", " + NumberFormats.pluralize(sweep.rounds(), unit(plan.rows())) + " of "
