@@ -171,7 +171,7 @@ final class WarmFork implements WarmSearch {
                 && outcome.findings().stream().anyMatch(finding -> finding.impact() != ForkImpact.WARNING)) {
             session.fork.close(); // its report would repeat them in every step
         }
-        return outcome.withNotes(Map.of(Notes.SHARED_FORK, "search"));
+        return outcome.withNotes(Map.of(Notes.SHARED_FORK, round == 0 ? "search" : "round " + (round + 1)));
     }
 
     @Override

@@ -43,8 +43,8 @@ class SweepCommandIT {
             assertThat(fork.get("params").get("rate").asString()).isEqualTo("2000");
             assertThat(runFolder().resolve(fork.get("file").asString())).exists();
             assertThat(fork.at("/notes/sharedFork").asString()).isEqualTo("search");
-            assertThat(forks.get(forks.size() - 1).get("notes").has("sharedFork"))
-                    .isFalse();
+            assertThat(forks.get(forks.size() - 1).at("/notes/sharedFork").asString())
+                    .matches("round [0-9]+");
             JsonNode bracket = manifest.get("sweep").get("brackets").get(0);
             assertThat(bracket.get("state").asString()).isEqualTo("NONE_SUSTAINED");
             assertThat(bracket.get("failedPerSecond").asDouble())

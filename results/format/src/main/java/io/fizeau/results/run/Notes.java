@@ -146,7 +146,7 @@ public final class Notes {
     /** The fork's packet capture, relative to the run folder. */
     public static final Note PACKET_CAPTURE = new Note("pcap");
 
-    /** The values of a shared fork's parameter in the order of their measurement, or {@code search} for a warm step of a sweep. */
+    /** The values of a shared fork's parameter in the order of their measurement, or for a warm step of a sweep, {@code search} or its JVM's later round. */
     public static final Note SHARED_FORK = new Note("sharedFork");
 
     /** Identifies the forks that ran together in time slices. */
